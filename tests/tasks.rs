@@ -24,8 +24,10 @@ const QUICK: [&str; 7] = [
     "own-slot.js",
 ];
 
+/// This one puts a broken snapshot together, and throws as it reads it.
+const THROWING: &str = "cedar-repeated-chunk.js";
 /// The number of bugs that *Test* finds with its usual seed.
-const FOUND: usize = 114;
+const FOUND: usize = 136;
 
 /// Every server keeps a store of its own.
 const UNREPLICATED: &str = "function onRequest(node, text, request) {
@@ -74,7 +76,8 @@ fn every_faulty_script_fails_in_a_run_that_its_link_replays() {
         let finding = tested(&scenario, TEST_SEED, TEST_WORK).expect(&name);
         assert!(!only_stalls || finding.failure == TestFailure::NoProgress, "{name}: {:?}", finding.failure);
         assert!(name != "raft-figure-8.js" || finding.moves <= 40, "{} moves", finding.moves);
-        assert!(!format(&finding.scenario).contains("expect contract"), "{name} is refused");
+        let is_refused = format(&finding.scenario).contains("expect contract");
+        assert!(!is_refused || name == THROWING, "{name} is refused");
         shown += usize::from(shows_faulty_handler(&name, &finding.scenario));
         assert_link_replays(&name, finding);
     }

@@ -40,6 +40,8 @@ const TOO_LARGE: &str = include_str!("../../../benches/checker/large-search.paxo
 /// The page loads its other parts meanwhile, and the browser frees an ended worker.
 const SETTLING_TIME: Duration = Duration::from_secs(8);
 
+const SAMPLING_INTERVAL: Duration = Duration::from_millis(100);
+
 const CHAOS_SEEDS: u32 = 40_000;
 
 /// `e2e bench`.
@@ -80,6 +82,7 @@ pub async fn run(mut options: Options) -> Result<()> {
 async fn measure_searches(browsers: &Browsers, site: &Site, native: &[f64]) -> Result<()> {
     println!("Searches with all reductions, in Chromium");
     let page = open(browsers, site).await?;
+    tokio::time::sleep(SETTLING_TIME).await;
     for (index, (name, text)) in SEARCHES.into_iter().enumerate() {
         let asked = SearchRequest { text: text.to_owned(), plain: false };
         let [before, _] = page.browser.processor_seconds();
@@ -99,14 +102,22 @@ async fn measure_memory(browsers: &Browsers, site: &Site, limit: u32) -> Result<
     let megabytes = |bytes: u64| bytes as f64 / f64::from(1 << 20);
     tokio::time::sleep(SETTLING_TIME).await;
     let before = megabytes(page.browser.present_tab_bytes()?);
-    let found = search::run_within(&page, &SearchRequest { text: TOO_LARGE.to_owned(), plain: false }, limit).await?;
+    let asked = SearchRequest { text: TOO_LARGE.to_owned(), plain: false };
+    let mut search = std::pin::pin!(search::run_within(&page, &asked, limit));
+    // Chromium resets the system's record of its peak.
+    let mut peak = 0;
+    let found = loop {
+        peak = peak.max(page.browser.present_tab_bytes()?);
+        if let Ok(found) = tokio::time::timeout(SAMPLING_INTERVAL, &mut search).await {
+            break found?;
+        }
+    };
     tokio::time::sleep(SETTLING_TIME).await;
-    let growth = megabytes(page.browser.tab_bytes()?) - before;
+    let growth = megabytes(peak) - before;
     let after = megabytes(page.browser.present_tab_bytes()?);
     println!("A search of {} states, up to a limit of {limit} MB: {}", found.distinct, found.verdict);
     println!("  the tab grows by {growth:.0} MB, {:.2} times the limit", growth / f64::from(limit));
     println!("  afterwards it has {after:.0} MB, {:.2} times its earlier memory", after / before);
-    page.browser.close().await;
     Ok(())
 }
 

@@ -130,7 +130,7 @@ pub fn main(args: &RunArgs) -> Result<CliOutcome, CliError> {
 fn replace_code(inputs: &mut [InputFile], file: &OsStr) -> Result<(), CliError> {
     let (name, code) = input::text(file)?;
     let all = inputs.iter_mut().flat_map(|input| &mut input.scenarios);
-    let mut scripts = all.filter(|it| it.scenario.settings.protocol.runs_code()).peekable();
+    let mut scripts = all.filter(|it| it.scenario.settings.optional_code().is_some()).peekable();
     scripts.peek().ok_or_else(|| CliError::general("--code needs a scenario with “protocol script”."))?;
     for located in scripts {
         located.scenario.settings.set_code(&code).map_err(|problem| CliError(format!("{name}: {problem}")))?;

@@ -93,7 +93,7 @@ async fn a_test_finds_the_run_that_it_finds_natively(fixture: Fixture) -> Result
 
 async fn a_test_has_the_same_result_on_several_workers(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    let code = scripts::read("tests/scripts/lab/store-silent-retry.js")?;
+    let code = scripts::read("tests/scripts/lab/snap-mismatch-clears-vote.js")?;
     let test = json!({ "search": "test", "text": format!("paxos 1\nprotocol script\ntask store\ncode\n{code}") });
     let (alone, mut spread) = (on_workers(&page, &test, 1).await?, on_workers(&page, &test, 2).await?);
     let passed = std::mem::replace(&mut spread["workers"], json!([]));
@@ -133,7 +133,7 @@ async fn a_failed_store_has_its_story_in_the_flow(fixture: Fixture) -> Result<()
     page.drop_file(&format!("paxos 1\nprotocol script\ntask store\nrun 1\ncode\n{code}")).await?;
     until_editor(&page).await?;
     page.click("button", "Test").await?;
-    until_verdict(&page, "both in memory and on disk").await?;
+    until_verdict(&page, "has won the later term").await?;
     page.click("button", "Show in the flow").await?;
     until_text(&page, "the steps that are out of sight", MISSING, "none").await?;
     fixture.expect_no_errors(&page).await

@@ -239,8 +239,8 @@ impl<M: Model> Search<M> {
         self.verdict.get_or_insert(SearchVerdict::HoldsWithin(Bound::Bytes(self.bounds.max_bytes)));
     }
 
-    /// Stops the search if the memory that the caller has measured exceeds [`Bounds::max_bytes`], or if the growth of one
-    /// more table could exceed that bound by a tenth.
+    /// Stops the search if the memory that the caller has measured exceeds [`Bounds::max_bytes`], or if the growth of
+    /// one more table could exceed that bound by a tenth.
     #[doc(hidden)]
     pub fn check_memory(&mut self, used_bytes: usize) {
         let growth = self.model.largest_growth().max(self.seen.largest_growth());

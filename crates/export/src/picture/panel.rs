@@ -4,11 +4,11 @@ use super::pen::{Pen, TextStyle, wrapped};
 use super::runs::Rect;
 use paxos_presentation::drawing::options::FrameView;
 use paxos_presentation::drawing::stage::geometry::Point;
+use paxos_presentation::drawing::stage::protocol::ClientFaces;
 use paxos_presentation::explain::event::{occasion, sentences};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::why::WhyWords;
-use paxos_protocols::zookeeper::ConsoleLine;
-use paxos_session::{NodeView, Session, View, part};
+use paxos_session::{NodeView, Session, View, part, with_running};
 
 /// The panel's width, as in `frame.css`.
 const WIDTH: f64 = 296.0;
@@ -74,11 +74,11 @@ impl Panel {
     /// Returns the first client's console, with which a figure opens.
     fn console(view: &View) -> Option<Self> {
         let NodeView { id, client, .. } = view.nodes.iter().find(|node| node.id.is_client())?;
-        let all = &client.as_ref()?.program.as_ref()?.lines;
+        let all = with_running!(view.protocol, P => <P as ClientFaces>::console(client.as_ref()?))?;
         let last = all.iter().skip(all.len().saturating_sub(MAX_CONSOLE_LINES));
-        let lines = last.map(|line| match line {
-            ConsoleLine::Typed(text) => (Emphasis::Bold, format!("› {text}")),
-            ConsoleLine::Printed(text) | ConsoleLine::Event(text) => (Emphasis::Plain, text.to_string()),
+        let lines = last.map(|(is_typed, text)| match is_typed {
+            true => (Emphasis::Bold, format!("› {text}")),
+            false => (Emphasis::Plain, text.clone()),
         });
         Some(Self { view: FrameView::Tree, heading: id.to_string(), lines: lines.collect(), rule: vec![] })
     }

@@ -46,8 +46,6 @@ catalogue! {
         wrong_count: "Enter a whole number from 0 to {most}." | "请输入 0 到 {most} 的整数。",
         start: "Start the check" | "开始检查",
         too_many: "The list already has {most} checks. Remove one first." | "列表中已有 {most} 项检查：请先移除一项。",
-        limits: "The search stops at {states} states or {megabytes} MB, and then leaves out the longer schedules." | "搜索达到 {states} 个状态或 {megabytes} MB 时就会停止，更长的调度不再搜索。",
-        limits_likely: "With {servers:1 server|# servers} and {requests:no requests|1 request|# requests}, it will probably get that far, unless it finds what it looks for." | "有 {servers} 台服务器和 {requests} 个请求时，除非提前找到答案，搜索很可能会达到这个上限。",
         too_large: "This run is too large to search." | "此次运行太大，无法搜索。",
 
         checks: "Checks" | "检查记录",
@@ -86,7 +84,6 @@ catalogue! {
         bound_depth: "{count:1 step|# steps}" | " {count} 步",
         bound_bytes: "{count} MB of memory" | " {count} MB 内存",
         violated: "“{property}” can be broken. The shortest way takes {length:1 step|# steps}." | "“{property}”会被破坏，最少需要 {length} 步。",
-        violated_somehow: "“{property}” can be broken in {length:1 step|# steps}. The search for a shorter way ended early." | "“{property}”可以在 {length} 步内被破坏。寻找更短方式的搜索提前结束了。",
         violated_about: "Searched {distinct:1 state|# states}." | "共搜索了 {distinct} 个状态。",
         broken_already: "“{property}” is already broken." | "“{property}”已经被破坏。",
         no_memory: "The search ran out of memory." | "内存不足。",
@@ -114,5 +111,13 @@ catalogue! {
         sample_nothing: "nothing is chosen" | "没有选定任何值",
         untold: "This schedule can’t be played: the run leading up to it is too long to write out, or can’t be replayed step by step." | "无法播放此调度：它之前的那段运行太长，无法写成文本，或者无法逐步重放。",
         next: "Try more ballots or crashes, or switch on a mistake and find out what it breaks." | "可以增加提案编号或崩溃次数，或者启用一个错误，看看它会破坏什么。",
+    }
+}
+
+catalogue! {
+    pub struct SearchLimitWords {
+        limits: "The search stops at {states} states or {megabytes} MB, and then leaves out the longer schedules." | "搜索达到 {states} 个状态或 {megabytes} MB 时就会停止，更长的调度不再搜索。",
+        limits_likely: "With {servers:1 server|# servers} and {requests:no requests|1 request|# requests}, it will probably get that far, unless it finds what it looks for." | "有 {servers} 台服务器和 {requests} 个请求时，除非提前找到答案，搜索很可能会达到这个上限。",
+        violated_somehow: "“{property}” can be broken in {length:1 step|# steps}. The search for a shorter way ended early." | "“{property}”可以在 {length} 步内被破坏。寻找更短方式的搜索提前结束了。",
     }
 }

@@ -234,8 +234,8 @@ fn only_results_that_a_checked_line_can_express_are_saved() {
 fn log_protocols_pass_and_yield_playable_sample_runs() {
     let asked = "at 0 propose c1 \"x=1\"";
     for (protocol, settings, states) in [
-        ("multipaxos", "nodes 2\nallow crashes 1", 7_399),
-        ("multipaxos", "nodes 2\nsnapshots 1", 1_162),
+        ("multipaxos", "nodes 2\nallow crashes 1", 2_006),
+        ("multipaxos", "nodes 2\nsnapshots 1", 228),
         ("zab", "nodes 2", 8_471),
         ("zab", "nodes 2\nallow ballots 0 crashes 1 breaks 1", 8_179),
         ("zab", "nodes 3\nallow ballots 0 breaks 1", 246_582),

@@ -18,7 +18,7 @@ use paxos_engine::search::{Question, SearchBudget};
 use paxos_engine::sim::Command;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chaos::ChaosWords;
-use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::check::{CheckerWords, SearchLimitWords};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::lab::LabDialogWords;
 use paxos_presentation::i18n::naming::with_thousands_separators;
@@ -239,7 +239,7 @@ fn requests(props: &DialogProps, params: &SearchParams) -> Vec<(NodeId, Value)> 
 
 /// Says where the search stops, and whether it is likely to get there.
 fn limits(props: &DialogProps, run: &Scenario, params: &SearchParams) -> String {
-    let (words, settings) = (CheckerWords::of(props.lang), &run.settings);
+    let (words, settings) = (SearchLimitWords::of(props.lang), &run.settings);
     let [states, megabytes] = [params.max_states, limit_megabytes()].map(|it| with_thousands_separators(it.into()));
     let limits = fill(words.limits, &[("states", &states), ("megabytes", &megabytes)]);
     let (servers, requests) = (settings.node_count, requests(props, params).len());

@@ -21,7 +21,7 @@ use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::FailureLabels;
-use paxos_presentation::i18n::check::CheckerWords;
+use paxos_presentation::i18n::check::{CheckerWords, SearchLimitWords};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::{property_name, with_thousands_separators};
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
@@ -305,7 +305,7 @@ fn verdict(lang: Lang, words: &CheckerWords, finished: &FinishedSearch) -> (Opti
         ReportedVerdict::Violated(found) => {
             let property = found.property.map_or("", |property| property_name(lang, property));
             let text = match found.length > 0.0 {
-                true if finished.may_be_shorter => words.violated_somehow,
+                true if finished.may_be_shorter => SearchLimitWords::of(lang).violated_somehow,
                 true => words.violated,
                 false => words.broken_already,
             };

@@ -39,9 +39,14 @@ impl<P: Protocol> Cluster<P> {
         Self { limits, ..self }
     }
 
+    /// A user's code always has a limit on its timeouts.
+    pub(super) fn has_no_limits(&self) -> bool {
+        self.limits.allow_all() && !P::RUNS_CODE
+    }
+
     /// Like [`Cluster::successor`], but also returns `None` if the move exceeds the limits.
     pub(super) fn limited_successor(&self, state: &PackedState, a_move: &Move) -> OrUnstored<Option<PackedState>, P> {
-        if self.limits.allow_all() && !P::RUNS_CODE {
+        if self.has_no_limits() {
             return self.successor(state, a_move);
         }
         let (count, action) = (self.node_count(), self.tables.actions.get(a_move.action));

@@ -89,8 +89,8 @@ impl<P: Protocol> Saturated<P> {
 }
 
 impl<P: Protocol> Cluster<P> {
-    /// Takes the silent steps that the last move from a saturated state has made possible, or all of them in the initial
-    /// state. Passes each to `record`.
+    /// Takes the silent steps that the last move from a saturated state has made possible, or all of them in the
+    /// initial state. Passes each to `record`.
     fn saturate(
         &self,
         mut state: PackedState,

@@ -156,7 +156,7 @@ impl<P: Protocol> Cluster<P> {
         match reach {
             Reach::Nothing => true,
             // Limits count timeouts and lose messages, and the initial state was never normalized.
-            Reach::Answer(_) if !self.limits.allow_all() || P::RUNS_CODE || state.sum == self.start_sum => false,
+            Reach::Answer(_) if !self.has_no_limits() || state.sum == self.start_sum => false,
             Reach::Answer(answer) => view.has(answer) || self.is_reduced() && self.is_needless(view, answer),
             Reach::MaybeSilent | Reach::Node => false,
         }

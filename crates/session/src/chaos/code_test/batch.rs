@@ -61,6 +61,8 @@ pub struct Batch<P: Liveness> {
     /// The work spent on further endings of suspicious runs.
     retry_work: u64,
     healing_work: u64,
+    /// The failure for which the batch is seeking a shorter run.
+    wanted: Option<TestFailure>,
 }
 
 impl<P: Liveness> AnyBatch for Batch<P> {
@@ -100,8 +102,21 @@ impl<P: Liveness> Batch<P> {
             cluster.shuffle_values(&mut dice);
         }
         let (title, is_calm) = (scenario.title.clone(), cluster.keeps_log() && index == 0);
-        let (progress, known, patience, [retry_work, healing_work]) = Default::default();
-        Self { method, budget, is_calm, title, cluster, dice, progress, known, patience, retry_work, healing_work }
+        let (progress, known, patience, wanted, [retry_work, healing_work]) = Default::default();
+        Self {
+            method,
+            budget,
+            is_calm,
+            title,
+            cluster,
+            dice,
+            progress,
+            known,
+            patience,
+            retry_work,
+            healing_work,
+            wanted,
+        }
     }
 
     /// Plays runs until one fails, or the work reaches `until`.
@@ -143,7 +158,10 @@ impl<P: Liveness> Batch<P> {
     }
 
     fn failing_aimed_run(&mut self) -> Option<Run> {
-        let will_heal = self.is_healing_due(HEALED_SHARE_OF_AIMED_RUNS);
+        let will_heal = match self.wanted {
+            Some(failure) => failure == TestFailure::NoProgress,
+            None => self.is_healing_due(HEALED_SHARE_OF_AIMED_RUNS),
+        };
         let (cluster, dice, known) = (&mut self.cluster, &mut self.dice, &mut self.known);
         let (mut run, ending) = explore::play_aimed(self.method, will_heal, cluster, dice, known);
         self.count(&run);
@@ -243,7 +261,14 @@ impl<P: Liveness> Batch<P> {
         let (smallest, start) = (self.cluster.sizes()[0], self.cluster.work);
         let length = |run: &Run| (run.size, run.needed_moves().len());
         let keeps_log = self.cluster.keeps_log();
+        // A fixed schedule seldom survives the loss of many requests, but an earlier threshold may show the same bug.
+        let is_long = matches!(self.method, Method::Long(..));
+        if let Method::Long(_, requests) = &mut self.method {
+            *requests = (found.requests * 2 / 3).max(1);
+            self.known.forget_runs_beyond(*requests);
+        }
         let until = |best: &Run| match length(best) {
+            _ if is_long => start + LARGE_BATCH_WORK * u64::from(length(best) == length(found)),
             (size, ..=FEW_LOG_MOVES) if keeps_log => start + u64::from(size > smallest) * SMALL_BATCH_WORK,
             (size, _) if keeps_log => start + if size > smallest { 4 * LARGE_BATCH_WORK } else { SMALL_BATCH_WORK },
             (size, ..=FEW_MOVES) if size == smallest => start,
@@ -251,6 +276,7 @@ impl<P: Liveness> Batch<P> {
             _ => start + (4 * start + SHRINK_WORK / 5).min(SHRINK_WORK),
         };
         let mut best = found.clone();
+        self.wanted = found.failure;
         while self.cluster.work < until(&best) {
             let size = if keeps_log { smallest } else { self.dice.pick(&[smallest, smallest, smallest, best.size]) };
             let Some(run) = self.failing_run(size).filter(|run| run.failure == found.failure) else { continue };
@@ -259,6 +285,7 @@ impl<P: Liveness> Batch<P> {
                 best = run;
             }
         }
+        self.wanted = None;
         (length(&best) < length(found)).then_some(best)
     }
 }

@@ -152,6 +152,11 @@ pub trait ClientFaces {
         None
     }
 
+    /// Returns the lines of the client's console, each with whether it was typed.
+    fn console(_client: &ClientView) -> Option<Vec<(bool, String)>> {
+        None
+    }
+
     /// Describes the client's state for screen readers, apart from its pending request.
     fn spoken_status(_client: &ClientView, _lang: Lang) -> Vec<String> {
         Vec::new()

@@ -9,7 +9,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::words::zookeeper::{ClientCaptionWords, connection_text, recipe_status_text};
 use paxos_engine::node::NodeId;
 use paxos_protocols::zookeeper::tree::{Owner, Znode};
-use paxos_protocols::zookeeper::{Connection, SessionId, ZooKeeper};
+use paxos_protocols::zookeeper::{Connection, ConsoleLine, SessionId, ZooKeeper};
 use paxos_session::{ClientView, NodeView, View, ZooKeeperClientView};
 
 impl ClientFaces for ZooKeeper {
@@ -19,6 +19,14 @@ impl ClientFaces for ZooKeeper {
 
     fn trees(view: &View, room: usize, lang: Lang) -> Option<TreeTable> {
         Some(tree_table(view, room, lang))
+    }
+
+    fn console(client: &ClientView) -> Option<Vec<(bool, String)>> {
+        let line = |line: &ConsoleLine| match line {
+            ConsoleLine::Typed(text) => (true, text.to_string()),
+            ConsoleLine::Printed(text) | ConsoleLine::Event(text) => (false, text.to_string()),
+        };
+        Some(client.program.as_ref()?.lines.iter().map(line).collect())
     }
 
     fn mistaken_caption(client: &NodeView, view: &View, lang: Lang) -> Option<RoleCaption> {

@@ -1,8 +1,8 @@
 //! Long runs, which reach the code behind a threshold: compaction, snapshots, chunks, batches and pages.
 //!
 //! A *trunk* is a calm run of many requests, during which one server, the *laggard*, is cut off. Its states are kept,
-//! so that many runs share its cost. Each of those lets the laggard catch up with faults. An *audit* then makes a server
-//! lead, and reads the keys that its disk seems to lack.
+//! so that many runs share its cost. Each of those lets the laggard catch up with faults. An *audit* then makes a
+//! server lead, and reads the keys that its disk seems to lack.
 
 use super::super::healing::Ending;
 use super::echoes::Awaited;
@@ -72,6 +72,11 @@ pub struct Trunks {
 }
 
 impl Trunks {
+    pub fn forget_beyond(&mut self, length: usize) {
+        self.states.retain(|state| state.notes.history.length <= length);
+        self.compactions.retain(|at| *at <= length);
+    }
+
     /// The states around a compaction count most. Without a laggard, a state is needed a little earlier, so that one
     /// can stop just short of the compaction.
     fn weight(&self, History { laggard, length, .. }: &History) -> u64 {
@@ -150,6 +155,7 @@ impl<P: Liveness> Explorer<'_, P> {
         let work = self.cluster.work;
         let is_early = self.dice.chance(chances::EARLY_LAG);
         let lag_start = self.dice.below(if is_early { EARLY_REQUESTS } else { length });
+        let lag_start = lag_start.min(length - 1);
         let election = self.dice.chance(chances::ELECTION_DURING_LAG).then(|| self.dice.between(lag_start, length));
         self.at.mix.everyone = 100;
         self.elect(false);

@@ -70,6 +70,14 @@ pub struct Knowledge {
     answers: BTreeSet<(MessageType, MessageType)>,
 }
 
+impl Knowledge {
+    /// Keeps later long runs from starting with more requests than this.
+    pub fn forget_runs_beyond(&mut self, requests: usize) {
+        self.archive = Archive::default();
+        self.trunks.forget_beyond(requests);
+    }
+}
+
 /// A run so far, with all that is needed to go on from here.
 #[derive(Clone)]
 struct Branch {

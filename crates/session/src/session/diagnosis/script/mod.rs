@@ -1,8 +1,8 @@
 //! Traces a violation back to the step at which things went wrong.
 //!
 //! The result states only what happened in that step. Which step is to blame is a guess: the logs give the best
-//! one, and without them it is the decision or leadership that the violation names. `story` traces a store's replies, and
-//! `suspects` adds the crashes, votes and old messages that have a part in any violation.
+//! one, and without them it is the decision or leadership that the violation names. `story` traces a store's replies,
+//! and `suspects` adds the crashes, votes and old messages that have a part in any violation.
 
 mod story;
 mod suspects;
