@@ -24,7 +24,8 @@ pub fn report() {
 /// Only Linux tells a thread's processor time this simply. Elsewhere, the elapsed time stands in.
 fn processor_seconds(work: impl FnOnce()) -> f64 {
     let used = || std::fs::read_to_string("/proc/thread-self/schedstat").ok()?.split(' ').next()?.parse::<f64>().ok();
-    let (started, before) = (Instant::now(), used());
+    let started = Instant::now();
+    let before = used();
     work();
     before.zip(used()).map_or(started.elapsed().as_secs_f64(), |(before, after)| (after - before) / 1e9)
 }

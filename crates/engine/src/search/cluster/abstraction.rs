@@ -121,7 +121,8 @@ impl<P: Protocol> Abstraction<P> {
         };
         let mut hashes: Hashes =
             self.of_host(cluster, *host).iter().map(|hash| mix(hash ^ u64::from(*begun))).collect();
-        let (mut distinct, mut covered) = (Vec::new(), Vec::new());
+        let mut distinct = Vec::new();
+        let mut covered = Vec::new();
         for message in incoming {
             match self.abstract_message(cluster, *message, *host, *may_crash != 0) {
                 Some(id) if distinct.contains(&id) => {}

@@ -11,7 +11,9 @@ impl<P: Protocol> Cluster<P> {
     /// Gives `node` its new host state, and removes irrelevant node state and messages. States that differ only in such
     /// data have equivalent successors, so this preserves both reachability and the lengths of shortest schedules.
     pub(super) fn normalize(&self, change: &mut StateBuilder, before: &PackedState, node: u8, local: &LocalTransition) {
-        let (count, sent, paid) = (self.node_count(), &*local.sent, change.view());
+        let count = self.node_count();
+        let sent = &*local.sent;
+        let paid = change.view();
         let host_id = self.tables.normalized(&self.config, local.host, self.is_spent(paid, node));
         let has_changed = host_id != paid.host(node) || local.begun > 0 || paid.requests() != before.requests(count);
         let rechecks_all = self.must_recheck_all(paid, before);
@@ -67,7 +69,8 @@ impl<P: Protocol> Cluster<P> {
         if !(P::HAS_OUTDATED_MESSAGES && self.merges_outdated) {
             return false;
         }
-        let (new, context) = (self.tables.messages.get(message), self.context(state, receiver));
+        let new = self.tables.messages.get(message);
+        let context = self.context(state, receiver);
         let takes_its_place = |other: u32| {
             let old = self.tables.messages.get(other);
             old.from == new.from && self.is_outdated(other, &context) && old.message < new.message
@@ -93,7 +96,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns the outdated messages to the receiver, except the smallest from each sender.
     fn surplus_outdated(&self, state: StateView<'_>, receiver: u8) -> TinyVec<[u32; 16]> {
-        let (envelope, context) = (|message: u32| self.tables.messages.get(message), self.context(state, receiver));
+        let envelope = |message: u32| self.tables.messages.get(message);
+        let context = self.context(state, receiver);
         let incoming = state.messages_among(self.tables.inbox(receiver));
         let mut outdated: TinyVec<[u32; 16]> =
             incoming.filter(|message| self.is_outdated(*message, &context)).collect();

@@ -269,7 +269,8 @@ impl<'a> StateView<'a> {
     /// Returns the sent messages that an earlier state lacks, or that are in a bit set.
     #[inline]
     pub fn messages_since(self, earlier: Self, or_among: &[u32]) -> impl Iterator<Item = u32> {
-        let (earlier, word) = (earlier.message_set(), |set: &[u32], index: usize| set.get(index).copied().unwrap_or(0));
+        let earlier = earlier.message_set();
+        let word = |set: &[u32], index: usize| set.get(index).copied().unwrap_or(0);
         let words = self.message_set().iter().enumerate();
         members(words.map(move |(index, sent)| sent & (!word(earlier, index) | word(or_among, index))))
     }

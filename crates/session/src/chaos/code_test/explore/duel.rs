@@ -60,8 +60,8 @@ impl<P: Liveness> Explorer<'_, P> {
         }
     }
 
-    /// Lets a follower start a campaign that nobody hears of, while the leader goes on. The best log and the highest
-    /// term then belong to different servers, which must find together once the leader is down.
+    /// Makes a follower a candidate, and holds its messages back while the leader goes on. One server then has the best
+    /// log and another has the highest term. The cluster must still make progress with a server down.
     pub(super) fn play_lost_campaign(&mut self) -> Ending {
         self.at.mix = Mix::CALM;
         self.elect(false);

@@ -17,7 +17,7 @@ use paxos_protocols::script::{Config, Deed, Reason, ScriptNode, call};
 
 /// Reading all logs after each event of a longer run would stall the page.
 const MAX_EVENTS: usize = 1_000;
-/// Nobody reads a longer list of steps.
+/// A longer list would not fit the card of a failed test.
 const MAX_STORY_STEPS: usize = 6;
 /// Correct code never does these, or only where nothing rests on it. They go before the violation's own cause.
 const TELLING: [Blame; 5] =
