@@ -56,7 +56,7 @@ function locate(path) {
 /** @param {HTMLIFrameElement} frame @param {string} query */
 async function open(frame, query) {
   // The frame would ask for these only after its document has loaded. It reports a failure then.
-  for (const path of ["www/unpack.js", "www/rest.css", "app.js", "app_bg.wasm.bin"]) locate(path).catch(() => {});
+  for (const path of ["www/unpacking.js", "www/unpack.js", "www/rest.css", "app.js", "app_bg.wasm.bin"]) locate(path).catch(() => {});
   // The frame inherits the policy of its page.
   const page = (await read("embed.html"))
     .replace(/<meta http-equiv=.*|<link rel="icon".*/g, "")

@@ -102,11 +102,11 @@
     if (name !== "core") await partsMayStart;
     noteProgress(name, 0);
     const request = () => fetch(url, { cache, signal: downloads.signal });
-    // A first visit must not wait for the decoder.
+    // A first visit must not wait for this script.
     const early = name === "core" ? request() : undefined;
     early?.catch(() => {});
-    const decoder = PARTS[name].file.endsWith(".bin") && (await module("unpack.js"));
-    const kept = decoder && cache === "default" && (await decoder.kept(url));
+    const unpacking = PARTS[name].file.endsWith(".bin") && (await module("unpacking.js"));
+    const kept = unpacking && cache === "default" && (await unpacking.kept(url));
     if (kept) {
       early?.then(({ body }) => body?.cancel()).catch(() => {});
       noteProgress(name, PARTS[name].bytes);
@@ -115,14 +115,15 @@
     const response = await (early ?? request());
     if (!response.ok) throw new Error(`${response.status} ${url}`);
     const onData = (/** @type {number} */ bytes) => noteProgress(name, received[name] + bytes);
-    const wasm = await (decoder ? decoder.unpackAside(response.body, name === "core", onData) : response.arrayBuffer());
-    if (!decoder) onData(wasm.byteLength);
+    const loadDecoder = () => module("unpack.js");
+    const wasm = await (unpacking ? unpacking.unpackAside(response.body, name === "core", onData, loadDecoder) : response.arrayBuffer());
+    if (!unpacking) onData(wasm.byteLength);
     const code = await WebAssembly.compile(wasm);
     const hasItsSize = received[name] === PARTS[name].bytes;
     // Unlike the parts, the runtime would link with any build.
     if (name === "runtime" && PARTS.runtime.bytes && !hasItsSize) throw new WebAssembly.LinkError(url);
     // Only a file that has linked is sure to be of this build.
-    if (decoder && hasItsSize) afterArrival(name, () => setTimeout(decoder.keep, 1000, url, wasm));
+    if (unpacking && hasItsSize) afterArrival(name, () => setTimeout(unpacking.keep, 1000, url, wasm));
     return code;
   }
 

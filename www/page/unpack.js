@@ -1,75 +1,17 @@
 // @ts-check
-// Unpacks the WebAssembly in a worker, or on the caller's thread where no worker can run. This file is that worker too.
-import { unpack, unpackWhileLoading } from "./decode.js";
+// Decodes a `.wasm.bin` file. crates/xtask/src/site/pack.rs writes it, and explains the format.
+// This module is also the worker that unpacking.js starts.
+import { XzReadableStream } from "xz-decompress";
+import { restored } from "./streams.js";
 
-export { unpack } from "./decode.js";
-export { keep, kept } from "./kept.js";
-
-const WORKER_NAME = "paxos-unpack";
-/** The parts follow each other closely, so a worker waits this long for the next one. */
-const IDLE_MILLISECONDS = 3000;
-/** If the worker has not started this long after a download has ended, its script has stalled. */
-const PATIENCE_MILLISECONDS = 3000;
-
-/** Resolves with `undefined` if no worker can run. @type {Promise<Worker | undefined> | undefined} */
-let started;
-let openJobs = 0;
-let idleTimer = 0;
-
-/** @returns {Promise<Worker | undefined>} */
-async function startWorker() {
-  /** @type {any} checker.js shares the policy, and a frame of the npm package brings its own way to start a worker. */
-  const scope = globalThis;
-  scope.paxosWorkerPolicy ??= scope.trustedTypes?.createPolicy("paxos-worker", { createScriptURL: String });
-  const address = scope.paxosWorkerPolicy?.createScriptURL(import.meta.url) ?? import.meta.url;
-  /** @type {WorkerOptions} */
-  const options = { type: "module", name: WORKER_NAME };
-  /** @type {Worker} */
-  const worker = scope.paxosStartWorker ? await scope.paxosStartWorker(address, options) : new Worker(address, options);
-  return new Promise((resolve) => {
-    worker.addEventListener("message", () => resolve(worker));
-    worker.addEventListener("error", (event) => {
-      event.preventDefault();
-      resolve(undefined);
-    });
-  });
+/** A plain file passes as it is. @param {Blob} file */
+export async function unpack(file) {
+  return (await file.slice(0, 4).text()) === "\0asm" ? file.arrayBuffer() : unpackWhileLoading(file.stream());
 }
 
-function stopWorker() {
-  started?.then((worker) => worker?.terminate());
-  started = undefined;
-}
-
-/**
- * Downloads and unpacks a file. Only a file that `isFirst` is unpacked while it loads, because all others then wait.
- * @param {ReadableStream<Uint8Array<ArrayBuffer>>} body @param {boolean} isFirst @param {(bytes: number) => void} onData
- * @returns {Promise<BufferSource>}
- */
-export async function unpackAside(body, isFirst, onData) {
-  const { port1: port, port2 } = new MessageChannel();
-  const result = new Promise((resolve) => port.addEventListener("message", ({ data }) => resolve(data)));
-  const worker = (started ??= startWorker().catch(() => undefined));
-  worker.then((running) => running?.postMessage(isFirst, [port2]));
-  port.start();
-  clearTimeout(idleTimer);
-  openJobs += 1;
-  try {
-    const reader = body.getReader();
-    const chunks = [];
-    for (let chunk; (chunk = (await reader.read()).value); chunks.push(chunk)) {
-      port.postMessage(chunk);
-      onData(chunk.length);
-    }
-    port.postMessage(null);
-    const runs = await Promise.race([worker, new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISECONDS))]);
-    return (runs && (await result)) || (await unpack(new Blob(chunks)));
-  } finally {
-    // After a failed download, this frees the decoder.
-    port.postMessage(null);
-    port.close();
-    openJobs -= 1;
-    if (openJobs === 0) idleTimer = setTimeout(stopWorker, IDLE_MILLISECONDS);
-  }
+/** The decoder takes one file at a time, so all others wait for this download. @param {ReadableStream<Uint8Array>} body */
+async function unpackWhileLoading(body) {
+  return restored(await new Response(new XzReadableStream(body)).arrayBuffer());
 }
 
 /** Reads chunks from a port up to a `null`, and answers with the WebAssembly or with `null`. @param {MessageEvent} job */
@@ -91,7 +33,7 @@ async function serve({ data: isFirst, ports: [port] }) {
   }
 }
 
-if (typeof document === "undefined" && Reflect.get(globalThis, "name") === WORKER_NAME) {
+if (typeof document === "undefined" && Reflect.get(globalThis, "name") === "paxos-unpack") {
   addEventListener("message", serve);
   postMessage("started");
 }

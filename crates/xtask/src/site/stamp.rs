@@ -21,9 +21,9 @@ pub const FEATURES: [&str; 6] =
 const MINIFIED: &str =
     "../app.js frame.css boot.css boot.js frame.js loader.js page.css rest.css shell.js style.css tools.css";
 
-/// The modules that only `embed.js`, `blocks.js` and `unpack.js` import.
+/// The modules that only `embed.js`, `blocks.js`, `unpack.js` and `unpacking.js` import.
 const BUNDLED_MODULES: &str =
-    "content convert cover decode element figure kept links options pin print shelf streams surroundings wrapper";
+    "content convert cover element figure kept links options pin print shelf streams surroundings wrapper";
 
 /// The modules that a tab may load long after it opened, when the host has another build. Each one refuses to run
 /// under another build's id. Those of the JavaScript API are left out, because other people's pages cannot reload.
@@ -125,7 +125,7 @@ fn list_posters(folder: &Path) -> Result<()> {
 fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
     // blocks.js imports embed.js, so it comes first.
-    for (entry, format) in [("blocks.js", "iife"), ("embed.js", "iife"), ("unpack.js", "esm")] {
+    for (entry, format) in [("blocks.js", "iife"), ("embed.js", "iife"), ("unpack.js", "esm"), ("unpacking.js", "esm")] {
         let file = www.join(entry);
         files::write(&file, editor::minified(&file, &["--bundle", &format!("--format={format}")])?)?;
     }
