@@ -1,37 +1,22 @@
 //! Long runs, which reach the code behind a threshold: compaction, snapshots, chunks, batches and pages.
 //!
-//! A *trunk* is a calm run of many requests, during which one server, the *laggard*, is cut off. Its states are kept,
-//! so that many runs share its cost. Each of those lets the laggard catch up with faults. An *audit* then makes a
-//! server lead, and reads the keys that its disk seems to lack.
+//! A run starts from a state of the `trunks`, lets the laggard catch up with faults, and ends with an `audit`.
 
 use super::super::healing::Ending;
-use super::echoes::Awaited;
 use super::mix::Mix;
-use super::{Branch, Explorer, MessageType, Order, chances};
+use super::trunks::{MAX_EXTRA_REQUESTS, NEAR};
+use super::{Explorer, chances};
 use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use paxos_engine::node::TimerPurpose::Heartbeat;
-use std::collections::BTreeSet;
 
-/// A trunk writes these in turn, so that a lost write stays visible for a while.
-const KEYS: [char; 16] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l', 'm', 'n', 'o', 'p'];
 /// The share of a batch's work that goes into trunks, in percent.
 const TRUNK_SHARE: u64 = 20;
-/// A trunk ends at this size of a disk, well below the sandbox's limit.
-const MAX_DISK_BYTES: usize = 10_000;
-/// No run goes further beyond its batch's number of requests.
-const MAX_EXTRA_REQUESTS: usize = 40;
-/// A laggard that stops early does so within this many requests.
-const EARLY_REQUESTS: usize = 10;
-const MAX_STRAY_REQUESTS: usize = 3;
 /// Each client has one open request.
 const MAX_BURST: usize = 3;
 /// Catching up ends after this many rounds, or after this many in a row that leave the laggard as it is.
 const MAX_ROUNDS: usize = 14;
 const MAX_IDLE_ROUNDS: usize = 2;
-/// A compaction is near if it is at most this many requests away.
-const NEAR: usize = 6;
-const MAX_AUDITED_KEYS: usize = 3;
 
 /// What may happen while the laggard catches up, apart from a compaction.
 #[derive(Clone, Copy)]
@@ -50,52 +35,6 @@ const INTERLUDES: [Interlude; 5] = [
     Interlude::OldMessagesArrive,
     Interlude::RequestsArrive,
 ];
-
-/// What a run has been through.
-#[derive(Clone, Default)]
-pub struct History {
-    laggard: Option<NodeId>,
-    /// The number of calm requests.
-    length: usize,
-    /// For each of the [`KEYS`], the number of requests before its last write.
-    written: [Option<usize>; KEYS.len()],
-}
-
-#[derive(Default)]
-pub struct Trunks {
-    states: Vec<Branch>,
-    /// The lengths at which a leader's disk has shrunk.
-    compactions: Vec<usize>,
-    /// The types of message that have arrived in a trunk.
-    routine: BTreeSet<MessageType>,
-    work: u64,
-}
-
-impl Trunks {
-    pub fn forget_beyond(&mut self, length: usize) {
-        self.states.retain(|state| state.notes.history.length <= length);
-        self.compactions.retain(|at| *at <= length);
-    }
-
-    /// The states around a compaction count most. Without a laggard, a state is needed a little earlier, so that one
-    /// can stop just short of the compaction.
-    fn weight(&self, History { laggard, length, .. }: &History) -> u64 {
-        let is_within = |before: usize, after: usize| {
-            self.compactions.iter().any(|at| (at.saturating_sub(before)..=at + after).contains(length))
-        };
-        match laggard {
-            Some(_) if is_within(2, 1) => 30,
-            None if is_within(NEAR, 0) => 15,
-            Some(_) => 3,
-            None => 1,
-        }
-    }
-
-    /// Returns the number of requests from this length up to just after the next compaction.
-    fn distance_to_compaction(&self, length: usize) -> Option<usize> {
-        self.compactions.iter().filter(|at| **at > length).min().map(|at| at - length + 1)
-    }
-}
 
 impl<P: Liveness> Explorer<'_, P> {
     pub(super) fn play_long(&mut self, length: usize, will_heal: bool) -> Option<Ending> {
@@ -151,85 +90,25 @@ impl<P: Liveness> Explorer<'_, P> {
         false
     }
 
-    fn grow_trunk(&mut self, length: usize) {
-        let work = self.cluster.work;
-        let is_early = self.dice.chance(chances::EARLY_LAG);
-        let lag_start = self.dice.below(if is_early { EARLY_REQUESTS } else { length });
-        let lag_start = lag_start.min(length - 1);
-        let election = self.dice.chance(chances::ELECTION_DURING_LAG).then(|| self.dice.between(lag_start, length));
-        self.at.mix.everyone = 100;
-        self.elect(false);
-        for count in 0..length {
-            if count == lag_start {
-                self.cut_off_laggard();
-            } else if Some(count) == election {
-                self.elect_without_laggard();
-            }
-            if !self.serve_calmly() {
-                break;
-            }
-            self.known.trunks.states.push(self.at.clone());
-        }
-        self.known.trunks.routine.extend(self.at.mail.iter().filter(|it| it.has_arrived).map(|it| it.kind));
-        self.known.trunks.work += self.cluster.work - work;
-    }
-
-    fn lag_from_here(&mut self) {
-        let leader = self.leader();
-        self.cut_off_laggard();
-        if self.leader() == leader && self.dice.chance(chances::ELECTION_DURING_LAG) {
-            self.elect_without_laggard();
-        }
-        self.serve_until_compaction();
-        if !self.has_failed() {
-            self.known.trunks.states.push(self.at.clone());
-        }
-    }
-
-    /// Serves requests until just after the next compaction, or a few if none is known.
-    fn serve_until_compaction(&mut self) {
-        let distance = self.known.trunks.distance_to_compaction(self.at.notes.history.length);
-        let count = distance.unwrap_or_else(|| self.dice.between(1, EARLY_REQUESTS));
-        (0..count.min(MAX_EXTRA_REQUESTS)).take_while(|_| self.serve_calmly()).for_each(drop);
-    }
-
-    fn cut_off_laggard(&mut self) {
-        let leader = self.leader();
-        if !self.dice.chance(chances::LAGGARD_HAS_LED) {
-            self.at.notes.history.laggard = Some(self.any_except(&[leader]));
-            return;
-        }
-        self.begin(vec![leader]);
-        // One client stays free for the next leader.
-        for _ in 0..self.dice.between(1, MAX_STRAY_REQUESTS) {
-            if self.clients(true).len() != 1 {
-                self.ask(leader, 0);
-            }
-        }
-        self.hold_all();
-        self.at.notes.history.laggard = Some(leader);
-        self.elect_without_laggard();
-    }
-
-    fn laggard(&mut self) -> NodeId {
+    pub(super) fn laggard(&mut self) -> NodeId {
         let other = self.any_except(&[self.leader()]);
         *self.at.notes.history.laggard.get_or_insert(other)
     }
 
     /// Returns the leader, and then the other servers that are not cut off.
-    fn connected(&self) -> Vec<NodeId> {
+    pub(super) fn connected(&self) -> Vec<NodeId> {
         let leader = self.leader();
         let others = self.servers_except(&[leader, self.at.notes.history.laggard.unwrap_or(leader)]);
         [vec![leader], others].concat()
     }
 
-    fn elect_without_laggard(&mut self) {
+    pub(super) fn elect_without_laggard(&mut self) {
         let laggard = self.laggard();
         let candidate = self.any_except(&[laggard, self.leader()]);
         self.elect_cheaply([vec![candidate], self.servers_except(&[candidate, laggard])].concat());
     }
 
-    fn elect_server(&mut self, candidate: NodeId) {
+    pub(super) fn elect_server(&mut self, candidate: NodeId) {
         let voters = self.group(candidate, self.majority(), &|_, _| [0; 4]);
         self.elect_cheaply(voters);
     }
@@ -239,29 +118,6 @@ impl<P: Liveness> Explorer<'_, P> {
             voters[1..].iter().for_each(|voter| self.restart(*voter));
         }
         self.elect_by(voters, false);
-    }
-
-    /// Serves one more write without faults. Returns whether the run can go on like that.
-    fn serve_calmly(&mut self) -> bool {
-        let mix = std::mem::replace(&mut self.at.mix, Mix::CALM);
-        let (leader, start, count) = (self.leader(), self.at.notes.now, self.at.run.requests);
-        let disk_bytes = |it: &Self| it.cluster.disk(it.at.run.host(leader)).as_str().len();
-        let bytes_before = disk_bytes(self);
-        let index = self.at.notes.history.length % KEYS.len();
-        let idle = self.clients(true);
-        let client = idle.get(usize::from(self.dice.chance(chances::RARE_CLIENT))).or(idle.first());
-        self.order = client.map(|client| Order { client: *client, key: KEYS[index] });
-        self.at.notes.requests = 0;
-        self.serve_request(self.connected(), 0);
-        let notes = &mut self.at.notes;
-        notes.history.length += 1;
-        notes.history.written[index] = Some(count);
-        (notes.requests, notes.routine_steps) = (0, notes.routine_steps + notes.now - start);
-        (self.at.mix, self.order) = (mix, None);
-        if 5 * disk_bytes(self) < 4 * bytes_before {
-            self.known.trunks.compactions.push(self.at.notes.history.length);
-        }
-        self.scene.is_served && !self.has_failed() && disk_bytes(self) < MAX_DISK_BYTES
     }
 
     /// Makes this many requests at once, so that some entries are still under way when the first is committed.
@@ -335,78 +191,5 @@ impl<P: Liveness> Explorer<'_, P> {
             ending.asked = laggard;
         }
         ending
-    }
-
-    fn audit(&mut self) {
-        let mut suspects = self.connected();
-        suspects.retain(|server| self.lacks_committed(*server));
-        let is_suspect = !suspects.is_empty() && self.dice.chance(chances::AUDIT_SUSPECT);
-        let audited = match is_suspect {
-            true => self.dice.pick(&suspects),
-            false if self.dice.chance(chances::AUDIT_LAGGARD) => self.laggard(),
-            false => self.any_except(&[]),
-        };
-        if self.dice.chance(self.at.mix.sweep) {
-            self.deliver_late();
-        }
-        self.at.mix = Mix::CALM;
-        self.at.notes.requests = 0;
-        if is_suspect || self.dice.chance(chances::RESTART_BEFORE_AUDIT) {
-            self.restart(audited);
-        }
-        self.elect_server(audited);
-        self.serve_request(self.at.notes.reign.voters.clone(), 0);
-        if self.dice.chance(chances::REPEAT_BEFORE_AUDIT) {
-            self.repeat_old_requests();
-        }
-        self.read_lacking_keys();
-    }
-
-    /// Gives the leader an old request of each client that has been sent to it.
-    fn repeat_old_requests(&mut self) {
-        for client in self.at.run.clients() {
-            let old = self.mail(&|it| (it.from, it.to) == (client, self.leader()));
-            if !old.is_empty() {
-                self.begin(self.at.notes.reign.voters.clone());
-                let letter = self.dice.pick(&old);
-                self.echo(letter, Awaited::Nothing);
-                self.exchange();
-            }
-        }
-    }
-
-    /// Reads some keys at the leader, first those whose last value its disk does not show.
-    fn read_lacking_keys(&mut self) {
-        let Some(client) = self.clients(true).pop() else { return };
-        let disk = self.cluster.disk(self.at.run.host(self.leader()));
-        let written = KEYS.into_iter().zip(self.at.notes.history.written);
-        let rank = |(key, count): (char, Option<usize>)| {
-            Some((disk.mentions(&self.cluster.stored_value(count?)), self.dice.bits(), key))
-        };
-        let mut ranked: Vec<_> = written.filter_map(rank).collect();
-        ranked.sort_unstable();
-        self.at.mix = Mix::CALM;
-        for key in ranked.into_iter().map(|(.., key)| key).take(MAX_AUDITED_KEYS).chain(['x']) {
-            (self.order, self.at.notes.requests) = (Some(Order { client, key }), 0);
-            self.serve_request(self.at.notes.reign.voters.clone(), 100);
-            if !self.scene.is_served {
-                break;
-            }
-        }
-        self.order = None;
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_states_around_a_compaction_count_most() {
-        let trunks = Trunks { compactions: vec![40, 20, 21], ..Trunks::default() };
-        assert_eq!([5, 20, 21, 40].map(|at| trunks.distance_to_compaction(at)), [Some(16), Some(2), Some(20), None]);
-        let weight = |length, laggard| trunks.weight(&History { laggard, length, ..History::default() });
-        let [far, before, after] = [10, 18, 22].map(|length| weight(length, Some(NodeId::FIRST)));
-        assert!(before == after && after > far && far > weight(10, None) && weight(15, None) > far);
     }
 }

@@ -13,6 +13,7 @@
 //! `chances` has the fixed probabilities.
 
 mod archive;
+mod audit;
 mod chances;
 mod disks;
 mod duel;
@@ -24,14 +25,15 @@ mod mix;
 mod network;
 mod reads;
 mod steps;
+mod trunks;
 mod waiting;
 
 use self::archive::{Archive, Sign};
 use self::disks::Disks;
 use self::duel::Contender;
 use self::echoes::{Age, EchoStats, Letter};
-use self::long::{History, Trunks};
 use self::mix::Mix;
+use self::trunks::{History, Trunks};
 use self::waiting::Pace;
 use super::cluster::CachedCluster;
 use super::dice::Dice;
