@@ -25,7 +25,8 @@ const FEW_MOVES: usize = 8;
 /// The share of runs that check progress, in percent. In a log or a store, it is a share of the work.
 const HEALED_SHARE: u32 = 10;
 /// Code for snapshots and pre-votes often gets stuck, instead of doing harm.
-const HEALED_SHARE_OF_AIMED_RUNS: u32 = 25;
+const HEALED_SHARE_OF_DUELS: u32 = 25;
+const HEALED_SHARE_OF_LONG_RUNS: u32 = 15;
 /// The rules that limit sizes and work.
 const LIMITS: [ContractRule; 8] = [
     ContractRule::TooLarge,
@@ -160,7 +161,9 @@ impl<P: Liveness> Batch<P> {
     fn failing_aimed_run(&mut self) -> Option<Run> {
         let will_heal = match self.wanted {
             Some(failure) => failure == TestFailure::NoProgress,
-            None => self.is_healing_due(HEALED_SHARE_OF_AIMED_RUNS),
+            // A long run also checks progress whenever its laggard seems stuck.
+            None if matches!(self.method, Method::Long(..)) => self.is_healing_due(HEALED_SHARE_OF_LONG_RUNS),
+            None => self.is_healing_due(HEALED_SHARE_OF_DUELS),
         };
         let (cluster, dice, known) = (&mut self.cluster, &mut self.dice, &mut self.known);
         let (mut run, ending) = explore::play_aimed(self.method, will_heal, cluster, dice, known);

@@ -224,6 +224,11 @@ impl<P: Liveness> CachedCluster<P> {
         P::data(&self.hosts.get(host).2.disk).expect("only a user's code keeps a log in a test")
     }
 
+    /// Returns `None` for a server that is down.
+    pub fn memory(&self, host: HostId) -> Option<&Data> {
+        self.hosts.get(host).2.running.as_ref()?.node.memory()
+    }
+
     /// Whether a client lacks its reply, or a server of a log has not caught up with the value.
     pub fn is_waiting(&self, run: &Run, node: NodeId, value: &Value) -> bool {
         is_waiting(node, &self.hosts.get(run.host(node)).2, self.ledgers.get(run.ledger), value)

@@ -6,8 +6,17 @@ pub const SMALL_BATCH_WORK: u64 = 40_000;
 pub const LARGE_BATCH_WORK: u64 = 100_000;
 /// The number of servers in each small batch of short runs. Of the large ones, every third has five.
 const SMALL_BATCHES: [u8; 12] = [3, 3, 5, 3, 3, 4, 3, 5, 3, 4, 3, 4];
-/// The servers and the requests of each batch of long runs. Most thresholds are low, and shorter runs are cheaper.
-const LONG_BATCHES: [(u8, usize); 6] = [(3, 45), (3, 45), (3, 130), (3, 45), (5, 45), (3, 70)];
+/// The batches of long runs, and their work. Most thresholds are low, and shorter runs are cheaper. The first 45
+/// requests may cost 50,000, and only a large batch makes up for that.
+const LONG_BATCHES: [(Method, u64); 7] = [
+    (Method::Long(3, 45), 100_000),
+    (Method::Long(3, 45), 500_000),
+    (Method::Long(3, 130), 300_000),
+    (Method::Long(3, 45), 500_000),
+    (Method::Long(5, 45), 200_000),
+    (Method::Long(3, 45), 500_000),
+    (Method::Long(3, 130), 300_000),
+];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Kind {
@@ -20,7 +29,7 @@ use Kind::{Duels, Long, Short};
 
 const OPENING: [Kind; 14] =
     [Short, Short, Short, Short, Short, Short, Long, Short, Short, Short, Short, Short, Short, Duels];
-const CYCLE: [Kind; 11] = [Long, Short, Short, Duels, Short, Long, Short, Short, Long, Short, Short];
+const CYCLE: [Kind; 9] = [Short, Short, Long, Short, Duels, Short, Short, Short, Short];
 
 /// How a batch plays its runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -51,10 +60,7 @@ impl BatchPlan {
         let (method, work) = match kind {
             Short if number < SMALL_BATCHES.len() => (short_method(number, is_store), SMALL_BATCH_WORK),
             Short => (short_method(number, is_store), LARGE_BATCH_WORK),
-            Long => {
-                let (size, requests) = LONG_BATCHES[number % LONG_BATCHES.len()];
-                (Method::Long(size, requests), LARGE_BATCH_WORK)
-            }
+            Long => LONG_BATCHES[number % LONG_BATCHES.len()],
             Duels => (Method::Duels(3), LARGE_BATCH_WORK / 2),
         };
         Self { method, work, stream: (kind as u64) << 32 | number as u64 }
@@ -79,8 +85,10 @@ mod tests {
 
     #[test]
     fn a_test_has_runs_of_a_hundred_requests_and_no_two_batches_alike() {
-        let count = (TEST_WORK / LARGE_BATCH_WORK) as u32;
-        let played: Vec<_> = (0..count).map(|index| BatchPlan::new(index, true)).collect();
+        let mut played: Vec<BatchPlan> = Vec::new();
+        while played.iter().map(|plan| plan.work).sum::<u64>() < TEST_WORK {
+            played.push(BatchPlan::new(played.len() as u32, true));
+        }
         assert!(played.iter().filter(|plan| matches!(plan.method, Method::Long(_, 100..))).count() >= 2);
         assert_eq!(played.iter().map(|plan| plan.stream).collect::<BTreeSet<_>>().len(), played.len());
     }

@@ -60,6 +60,11 @@ pub(crate) trait Liveness: ScenarioProtocol {
         None
     }
 
+    /// Returns a node's memory, if it runs a user's code.
+    fn memory(&self) -> Option<&Data> {
+        None
+    }
+
     /// Whether the given node's request has completed.
     fn is_answered(world: &World<Self>, asked: NodeId) -> bool;
 

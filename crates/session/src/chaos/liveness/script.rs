@@ -56,6 +56,10 @@ impl Liveness for ScriptNode {
         Some(disk)
     }
 
+    fn memory(&self) -> Option<&Data> {
+        Some(&self.memory)
+    }
+
     fn is_answered(world: &World<Self>, asked: NodeId) -> bool {
         match world.config().is_store() {
             true => world.running_node(asked).is_some_and(Self::is_idle_client),

@@ -153,6 +153,8 @@ pub const EARLY_LAG: u32 = 50;
 pub const LAGGARD_HAS_LED: u32 = 40;
 /// The leader changes while the laggard is away, so that the entries that it lacks have two terms.
 pub const ELECTION_DURING_LAG: u32 = 40;
+/// It changes at once, so that the laggard's last entry is also the last of its term.
+pub const ELECTION_AS_LAG_BEGINS: u32 = 60;
 /// The second client makes a request. It is mostly silent, so that only a snapshot remembers its last one.
 pub const RARE_CLIENT: u32 = 8;
 /// A long run starts from a rare behaviour, such as a chunk or a compaction, instead of a calm state.
@@ -162,7 +164,11 @@ pub const SHORT_ENDING: u32 = 35;
 /// Several requests meet faults before the laggard returns, so that the others disagree on the last entries.
 pub const FAULTY_LOAD: u32 = 35;
 /// The laggard stands for election before it has caught up.
-pub const LAGGARD_STANDS: u32 = 15;
+pub const LAGGARD_STANDS: u32 = 10;
+/// It does so right after a compaction, when a voter has no entry left to compare.
+pub const STAND_AT_COMPACTION: u32 = 40;
+/// A lag ends with the request that causes a compaction. Otherwise one more follows.
+pub const STOP_AT_COMPACTION: u32 = 35;
 /// Only the leader talks to the laggard, so that the laggard's answers must make the majority.
 pub const CATCH_UP_ALONE: u32 = 40;
 /// A round of catching up is interrupted, for example by another compaction.
@@ -185,3 +191,31 @@ pub const AUDIT_LAGGARD: u32 = 65;
 pub const REPEAT_BEFORE_AUDIT: u32 = 50;
 /// Another server stays down after the faults, so that progress depends on the laggard.
 pub const NEED_LAGGARD: u32 = 85;
+/// The clients keep trying a deposed laggard first, so that its stale entries reach beyond the snapshot.
+pub const LAGGARD_HEARS_CLIENTS: u32 = 40;
+/// The laggard restarts before it returns, and so forgets what it knew to be committed.
+pub const LAGGARD_RESTARTS: u32 = 25;
+/// The next election depends on the laggard's log alone, which tests what its catching up has left there.
+pub const RELY_ON_LAGGARD: u32 = 40;
+/// Before that, a write is committed that the laggard's last state must keep.
+pub const WRITE_WITH_LAGGARD: u32 = 80;
+/// The laggard's snapshot arrives again, and must not undo what has followed it.
+pub const REPEAT_RARE_MESSAGES: u32 = 60;
+/// It arrives from its first chunk on. Otherwise a later message or a later snapshot comes first.
+pub const REPEAT_FROM_FIRST: u32 = 50;
+/// The laggard is the candidate. Otherwise it only votes, and must refuse a log that lacks the write.
+pub const LAGGARD_IS_CANDIDATE: u32 = 55;
+/// Every other trunk lets a laggard catch up and goes on, so that its first snapshot becomes an outdated one.
+pub const SEQUEL: u32 = 65;
+/// That server is put to the test at once. Otherwise another lag begins, which it may have to repair as the leader.
+pub const TEST_RETURNED: u32 = 40;
+/// Only the laggard's answers are lost, so that it gets a snapshot although it has the entries.
+pub const MUTE_LAGGARD: u32 = 40;
+/// The laggard restarts right after it has acknowledged a snapshot, before another write can save it.
+pub const RESTART_AFTER_TRANSFER: u32 = 20;
+/// A client tries another laggard now and then, which leaves an old request to repeat there.
+pub const CLIENT_TRIES_LAGGARD: u32 = 12;
+/// A write would hide the loss of the last one, but some leaders answer no read before their first commit.
+pub const AUDIT_BEGINS_WITH_READ: u32 = 75;
+/// If no server seems to lack a value, the audit is left out. It costs as much as the rest of the run.
+pub const SKIP_AUDIT: u32 = 40;

@@ -95,6 +95,16 @@ impl<P: Liveness> Explorer<'_, P> {
         self.follow_up(MAX_HEARTBEATS, true);
     }
 
+    /// Gives the scene's request to the first of another group, and lets that group work until it is served.
+    pub(super) fn serve_open_request(&mut self, group: Vec<NodeId>) {
+        let (client, value) = (self.scene.client, self.scene.value.take());
+        self.begin(group);
+        (self.scene.client, self.scene.value) = (client, value);
+        self.ask_again(self.scene.group[0], 0);
+        self.exchange();
+        self.follow_up(MAX_HEARTBEATS, true);
+    }
+
     /// Sends heartbeats and repeats the request until it is served.
     fn follow_up(&mut self, rounds: usize, has_asked: bool) {
         let leader = self.scene.group[0];

@@ -3,6 +3,7 @@
 //! A run starts from a state of the `trunks`, lets the laggard catch up with faults, and ends with an `audit`.
 
 use super::super::healing::Ending;
+use super::echoes::Letter;
 use super::mix::Mix;
 use super::trunks::{MAX_EXTRA_REQUESTS, NEAR};
 use super::{Explorer, chances};
@@ -10,27 +11,31 @@ use crate::chaos::liveness::Liveness;
 use paxos_engine::node::NodeId;
 use paxos_engine::node::TimerPurpose::Heartbeat;
 
-/// The share of a batch's work that goes into trunks, in percent.
-const TRUNK_SHARE: u64 = 20;
 /// Each client has one open request.
 const MAX_BURST: usize = 3;
 /// Catching up ends after this many rounds, or after this many in a row that leave the laggard as it is.
 const MAX_ROUNDS: usize = 14;
 const MAX_IDLE_ROUNDS: usize = 2;
 
+/// A laggard seems stuck after this many further rounds without faults.
+const MAX_CALM_ROUNDS: usize = 4;
+
 /// What may happen while the laggard catches up, apart from a compaction.
 #[derive(Clone, Copy)]
 enum Interlude {
     LaggardRestarts,
     LeaderChanges,
+    /// The others go on under a new leader, and the old one then resumes its talk with the laggard.
+    LeaderIsDeposed,
     MessagesAreLost,
     OldMessagesArrive,
     RequestsArrive,
 }
 
-const INTERLUDES: [Interlude; 5] = [
+const INTERLUDES: [Interlude; 6] = [
     Interlude::LaggardRestarts,
     Interlude::LeaderChanges,
+    Interlude::LeaderIsDeposed,
     Interlude::MessagesAreLost,
     Interlude::OldMessagesArrive,
     Interlude::RequestsArrive,
@@ -38,17 +43,56 @@ const INTERLUDES: [Interlude; 5] = [
 
 impl<P: Liveness> Explorer<'_, P> {
     pub(super) fn play_long(&mut self, length: usize, will_heal: bool) -> Option<Ending> {
-        if 100 * self.known.trunks.work <= TRUNK_SHARE * self.cluster.work || self.known.trunks.states.is_empty() {
+        if self.known.trunks.should_grow(self.cluster.work) {
             self.grow_trunk(length);
         } else if !self.resume_long(will_heal) {
+            return None;
+        }
+        if !will_heal && self.should_test_returned() {
+            self.serve_until_compaction();
+            self.at.notes.history.laggard = self.at.notes.history.returned;
+            self.rely_on_laggard();
             return None;
         }
         if self.at.notes.history.laggard.is_none() {
             self.lag_from_here();
         }
         self.at.mix = Mix::for_catching_up(self.dice);
+        if !will_heal {
+            self.end_lag_with_faults();
+        }
+        self.reconnect_laggard();
+        if will_heal {
+            (0..MAX_IDLE_ROUNDS).take_while(|_| self.catch_up_once(true, true)).for_each(drop);
+            return Some(self.ending_that_needs_laggard());
+        }
+        self.catch_up(length + MAX_EXTRA_REQUESTS);
+        self.catch_up_calmly();
+        if self.is_laggard_behind() && self.known.trunks.note_stall(self.dice) {
+            return Some(self.ending_that_needs_laggard());
+        }
+        if self.dice.chance(chances::RELY_ON_LAGGARD) {
+            self.rely_on_laggard();
+        } else {
+            self.audit();
+        }
+        None
+    }
+
+    fn should_test_returned(&mut self) -> bool {
+        let history = &self.at.notes.history;
+        history.laggard.is_none() && history.returned.is_some() && self.dice.chance(chances::TEST_RETURNED)
+    }
+
+    fn end_lag_with_faults(&mut self) {
+        if self.known.trunks.compacts_at(self.at.notes.history.length) && self.dice.chance(chances::STAND_AT_COMPACTION)
+        {
+            // The followers compact only once they hear of the commit.
+            self.begin(self.connected());
+            self.heartbeat();
+            return self.let_laggard_stand();
+        }
         match self.known.trunks.distance_to_compaction(self.at.notes.history.length) {
-            _ if will_heal => {}
             Some(count @ ..=MAX_BURST) if self.dice.chance(chances::BURST_AT_COMPACTION) => {
                 self.load_without_laggard(count)
             }
@@ -56,18 +100,38 @@ impl<P: Liveness> Explorer<'_, P> {
             _ if self.dice.chance(chances::FAULTY_LOAD) => self.load_without_laggard(MAX_BURST),
             _ => {}
         }
-        if !will_heal && self.dice.chance(chances::LAGGARD_STANDS) {
-            let laggard = self.laggard();
-            self.elect_server(laggard);
-            self.load(self.majority());
+        if self.dice.chance(chances::LAGGARD_STANDS) {
+            self.let_laggard_stand();
         }
-        if will_heal {
-            (0..MAX_IDLE_ROUNDS).take_while(|_| self.catch_up_once(true, true)).for_each(drop);
-            return Some(self.ending_that_needs_laggard());
+    }
+
+    fn let_laggard_stand(&mut self) {
+        let laggard = self.laggard();
+        self.at.notes.history.is_mute = false;
+        self.elect_server(laggard);
+        self.load(self.majority());
+    }
+
+    fn reconnect_laggard(&mut self) {
+        let laggard = self.laggard();
+        self.at.notes.history.is_mute = false;
+        self.at.notes.history.restarts_after_transfer = self.dice.chance(chances::RESTART_AFTER_TRANSFER);
+        if self.dice.chance(chances::LAGGARD_RESTARTS) {
+            self.restart(laggard);
         }
-        self.catch_up(length + MAX_EXTRA_REQUESTS);
-        self.audit();
-        None
+    }
+
+    pub(super) fn is_mute(&self, server: NodeId) -> bool {
+        self.at.notes.history.is_mute && self.at.notes.history.laggard == Some(server)
+    }
+
+    /// Whether the laggard has just got a message that no calm run needs, and has answered with no such message.
+    pub(super) fn ends_transfer(&self, letter: Letter) -> bool {
+        let is_rare = |letter: Letter| !self.known.trunks.routine.contains(&letter.kind);
+        let mut ready = self.at.run.sent.iter().map(|message| self.letter(*message));
+        Some(letter.to) == self.at.notes.history.laggard
+            && is_rare(letter)
+            && !ready.any(|it| it.from == letter.to && is_rare(it))
     }
 
     /// Goes to a kept state. Returns false if the run has ended there in the way of a short one.
@@ -81,6 +145,7 @@ impl<P: Liveness> Explorer<'_, P> {
             return true;
         };
         self.at = branch;
+        self.at.notes.history.is_mute = false;
         if will_heal || !self.dice.chance(chances::SHORT_ENDING) {
             return true;
         }
@@ -95,10 +160,11 @@ impl<P: Liveness> Explorer<'_, P> {
         *self.at.notes.history.laggard.get_or_insert(other)
     }
 
-    /// Returns the leader, and then the other servers that are not cut off.
+    /// Returns the leader, and then the other servers that hear it.
     pub(super) fn connected(&self) -> Vec<NodeId> {
         let leader = self.leader();
-        let others = self.servers_except(&[leader, self.at.notes.history.laggard.unwrap_or(leader)]);
+        let deaf = self.at.notes.history.laggard.filter(|it| !self.is_mute(*it));
+        let others = self.servers_except(&[leader, deaf.unwrap_or(leader)]);
         [vec![leader], others].concat()
     }
 
@@ -113,7 +179,7 @@ impl<P: Liveness> Explorer<'_, P> {
         self.elect_cheaply(voters);
     }
 
-    fn elect_cheaply(&mut self, voters: Vec<NodeId>) {
+    pub(super) fn elect_cheaply(&mut self, voters: Vec<NodeId>) {
         if self.dice.chance(chances::RESTART_VOTERS) {
             voters[1..].iter().for_each(|voter| self.restart(*voter));
         }
@@ -176,10 +242,44 @@ impl<P: Liveness> Explorer<'_, P> {
         match self.dice.pick(&INTERLUDES) {
             Interlude::LaggardRestarts => self.restart(laggard),
             Interlude::LeaderChanges => self.elect_without_laggard(),
+            Interlude::LeaderIsDeposed => self.depose_leader(),
             Interlude::MessagesAreLost => self.hold_all(),
             Interlude::OldMessagesArrive => self.deliver_late(),
             Interlude::RequestsArrive => self.load_without_laggard(1),
         }
+    }
+
+    fn depose_leader(&mut self) {
+        let (deposed, laggard) = (self.leader(), self.laggard());
+        let under_way = std::mem::take(&mut self.at.run.sent);
+        self.ask_in_vain(deposed);
+        let candidate = self.any_except(&[deposed, laggard]);
+        let voters = [vec![candidate], self.servers_except(&[candidate, deposed])].concat();
+        self.elect_cheaply(voters.clone());
+        self.serve_request(voters, 0);
+        self.hold_all();
+        let leader = self.leader();
+        self.begin(vec![deposed, laggard]);
+        self.at.run.sent = under_way;
+        self.exchange();
+        self.at.notes.leader = Some(leader);
+    }
+
+    /// Plays a few rounds without faults, while the laggard is behind.
+    pub(super) fn catch_up_calmly(&mut self) {
+        let mix = std::mem::replace(&mut self.at.mix, Mix::CALM);
+        self.at.notes.history.is_mute = false;
+        for _ in 0..MAX_CALM_ROUNDS {
+            if self.is_laggard_behind() {
+                self.catch_up_once(true, false);
+            }
+        }
+        self.at.mix = mix;
+    }
+
+    fn is_laggard_behind(&mut self) -> bool {
+        let laggard = self.laggard();
+        self.lacks_committed(laggard) && !self.lacks_committed(self.leader()) && !self.has_failed()
     }
 
     fn ending_that_needs_laggard(&mut self) -> Ending {

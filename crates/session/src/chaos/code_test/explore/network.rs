@@ -53,6 +53,10 @@ impl<P: Liveness> Explorer<'_, P> {
         if is_follower && step.sends && !self.is_ending && self.dice.chance(self.at.mix.amnesia) {
             self.restart(letter.to);
         }
+        if self.at.notes.history.restarts_after_transfer && self.ends_transfer(letter) {
+            self.at.notes.history.restarts_after_transfer = false;
+            self.restart(letter.to);
+        }
         Some(step)
     }
 
@@ -98,7 +102,7 @@ impl<P: Liveness> Explorer<'_, P> {
     /// The ready messages from `index` on are newer than the letter.
     fn is_held(&mut self, letter: Letter, index: usize) -> bool {
         let Letter { from, to, kind, .. } = letter;
-        if !self.scene.group.contains(&to) || self.lags(letter) {
+        if !self.scene.group.contains(&to) || self.is_mute(from) || self.lags(letter) {
             return true;
         }
         let (mix, scene) = (&self.at.mix, &self.scene);
