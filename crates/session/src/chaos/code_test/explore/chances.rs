@@ -144,6 +144,8 @@ pub const EARLIER_REIGN_IN_DUEL: u32 = 15;
 pub const WINNER_ACTS_IN_DUEL: u32 = 65;
 /// In the election after a duel, a handler crashes before its second save.
 pub const CRASH_IN_NEXT_TERM: u32 = 70;
+/// A leader's other timers run out before a lost campaign, so that it must set them again as it steps down.
+pub const LEADER_IDLES: u32 = 40;
 
 // ----- Long runs
 

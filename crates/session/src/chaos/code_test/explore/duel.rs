@@ -67,6 +67,9 @@ impl<P: Liveness> Explorer<'_, P> {
         self.elect(false);
         self.load(self.size());
         let leader = self.leader();
+        if self.dice.chance(chances::LEADER_IDLES) {
+            self.lull(leader);
+        }
         let candidate = self.any_except(&[leader]);
         let voters = self.servers_except(&[leader, candidate]);
         if self.dice.chance(chances::VOTERS_TIME_OUT) {
