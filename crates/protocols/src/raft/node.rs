@@ -300,7 +300,7 @@ impl Protocol for Raft {
     where
         Self: 'a,
     {
-        pruning::is_futile(config, message, &context(to))
+        pruning::is_futile(config, message, || context(to))
     }
 
     const HAS_OUTDATED_MESSAGES: bool = true;

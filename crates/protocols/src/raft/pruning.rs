@@ -7,8 +7,17 @@ use paxos_engine::node::{PruningContext, Variant};
 /// Relies on two facts: terms and sequence numbers never fall, and a server that stops being the candidate or leader of
 /// a term never takes that role again.
 #[inline]
-pub(super) fn is_futile(config: &Config, message: &Message, receiver: &PruningContext<'_, Raft>) -> bool {
-    if term_may_fall(config, receiver) {
+pub(super) fn is_futile<'a>(
+    config: &Config,
+    message: &Message,
+    receiver: impl FnOnce() -> PruningContext<'a, Raft>,
+) -> bool {
+    // The search checks a message again whenever a node changes that this function has looked at.
+    if is_call(message) {
+        return false;
+    }
+    let receiver = receiver();
+    if term_may_fall(config, &receiver) {
         return false;
     }
     let current = receiver.disk.term;
@@ -37,9 +46,15 @@ pub(super) fn is_futile(config: &Config, message: &Message, receiver: &PruningCo
 
 /// A server answers every request of an earlier term with its own term, and does nothing else.
 pub(super) fn is_outdated(config: &Config, message: &Message, receiver: &PruningContext<'_, Raft>) -> bool {
-    matches!(message, Message::RequestVote { .. } | Message::Append(_) | Message::Install { .. })
+    is_call(message)
         && message.sender_term().is_some_and(|term| term < receiver.disk.term)
         && !term_may_fall(config, receiver)
+}
+
+/// Whether a server answers the message in any state.
+#[inline]
+fn is_call(message: &Message) -> bool {
+    matches!(message, Message::RequestVote { .. } | Message::Append(_) | Message::Install { .. })
 }
 
 fn term_may_fall(config: &Config, server: &PruningContext<'_, Raft>) -> bool {
