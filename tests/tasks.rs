@@ -11,7 +11,9 @@ use paxos_playground::i18n::Lang;
 use paxos_playground::i18n::code::{code_violation_text, stall_text};
 use paxos_playground::scenario::{Scenario, ScenarioProtocol, format, parse};
 use paxos_playground::session::{LinkOptions, Misstep, ReasonView, Session, TestEvidence};
+use paxos_presentation::explain::chain::ChainWriter;
 use paxos_protocols::script::{Reason, ScriptNode, call};
+use paxos_session::why::Chains;
 
 /// One script for each theme of the search, and for each kind of progress.
 const QUICK: [&str; 7] = [
@@ -121,7 +123,8 @@ fn long_the_bugs_in_snapshots_fail_with_nine_of_ten_seeds() {
 fn a_long_run_reaches_a_threshold_and_shrinks_to_it() {
     let finding = tested(&scenario("store", &code("snap-20-empty-snapshot.js")), TEST_SEED, TEST_WORK).expect("a run");
     let requests = finding.scenario.requests().len();
-    assert!((18..=30).contains(&requests), "{requests} requests");
+    // No-ops and retries fill the rest of the 20 entries.
+    assert!((15..=30).contains(&requests), "{requests} requests");
 }
 
 #[test]
@@ -215,6 +218,16 @@ fn one_sentence_says_which_replies_contradict_each_other() {
 }
 
 #[test]
+fn the_outcome_of_a_stale_read_is_not_called_a_broken_contract() {
+    let lines = "task store\npropose c1 \"x=1\"\nat 50 propose c2 \"x?\"\nrun\nexpect linearizable broken";
+    let run = assert_holds(lines, UNREPLICATED);
+    let writer = ChainWriter { protocol: run.scenario().settings.protocol, lang: Lang::En };
+    let outcomes = Chains::new(run.history(), run.history().event_count()).outcomes();
+    let titles: Vec<_> = outcomes.iter().map(|outcome| writer.heading(outcome).title).collect();
+    assert!(titles.contains(&"The store is not linearizable".to_owned()), "{titles:?}");
+}
+
+#[test]
 fn a_stall_says_who_waits_for_what() {
     for (task, code, expected) in [
         ("log", "", "n1 never decides “green”, although that request is retried"),
@@ -238,6 +251,14 @@ fn a_message_that_is_only_stale_in_a_stall_is_not_called_ignored() {
         let evidence = TestEvidence::of(&parse(&text(lines, &code)).expect(lines), TestFailure::NoProgress);
         assert!(matches!(&evidence, Some(TestEvidence::Stalled(stall)) if stall.ignored == expected), "{evidence:?}");
     }
+}
+
+#[test]
+fn a_missing_no_op_is_not_blamed_on_the_spelling_of_a_type() {
+    let hasty = code("cedar.js").replace("  append(node, null);\n", "");
+    let finding = tested(&scenario("store", &hasty), TEST_SEED, TEST_WORK).expect("a retry that is never committed");
+    let evidence = TestEvidence::of(&finding.scenario, finding.failure);
+    assert!(matches!(&evidence, Some(TestEvidence::Stalled(stall)) if stall.ignored.is_none()), "{evidence:?}");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::Lang;
 use crate::i18n::chain::{ElectionSteps, FaultSteps, LogSteps, OutcomeWords, ReignWords, VerdictSteps, VotingSteps};
+use crate::i18n::code::CodeWords;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::PreviewWords;
 use crate::i18n::lab::variant_name;
@@ -93,6 +94,9 @@ impl ChainWriter {
             Fact::Discards(entry) => heading(self.about(words.discards, &entry.value), words.why_discards),
             Fact::Answered { answer: Some(answer), .. } => heading(self.quoting(words.told, answer), words.why_told),
             Fact::Answered { .. } => heading(text(words.answered), words.why_answered),
+            Fact::Breaks { is_of_store: true, .. } => {
+                heading(text(CodeWords::of(self.lang).not_linearizable), words.why_not_linearizable)
+            }
             Fact::Breaks { property, .. } => {
                 heading(text(words.breaks).with("property", property_name(self.lang, *property)), words.why_breaks)
             }
@@ -279,7 +283,8 @@ impl ChainWriter {
             Fact::Receives(message) => self.of_message(words.receives, message),
             Fact::TimesOut => text(words.timer),
             Fact::Saves(fields) => text(words.saves).with("fields", shortened(&fields.to_string(), MAX_VALUE_CELLS)),
-            Fact::Breaks { property, rival } => {
+            Fact::Breaks { is_of_store: true, .. } => text(words.not_linearizable),
+            Fact::Breaks { property, rival, .. } => {
                 let sentence = rival.as_ref().map_or(text(words.breaks), |value| self.about(words.second_value, value));
                 sentence.with("property", property_name(self.lang, *property)).with("chosen", self.chosen_word())
             }

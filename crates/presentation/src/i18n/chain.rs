@@ -160,6 +160,7 @@ catalogue! {
         timer: "A timer of {node} fires." | "{node} 的一个定时器触发。",
         saves: "{node} saves {fields}." | "{node} 保存了 {fields}。",
         breaks: "{node}’s step breaks “{property}”." | "{node} 的这一步破坏了“{property}”。",
+        not_linearizable: "No order of the requests explains this reply to {node}." | "请求无论怎样排序，都解释不了给 {node} 的这条回复。",
         second_value: "“{value}” is {chosen} too, which breaks “{property}”." | "“{value}”也{chosen}了，这破坏了“{property}”。",
     }
 }
@@ -180,6 +181,7 @@ catalogue! {
         answered: "{node} is answered" | "{node} 得到答复",
         why_answered: "What does {node}’s answer rest on?" | "{node} 得到的答复从何而来？",
         breaks: "“{property}” is broken" | "“{property}”被破坏",
+        why_not_linearizable: "Why is the store not linearizable?" | "为什么存储不满足线性一致性？",
         why_breaks: "Why is the property “{property}” broken?" | "为什么“{property}”被破坏？",
         undecided: "Nothing is chosen" | "没有值被选定",
         why_undecided: "Why is nothing chosen?" | "为什么没有值被选定？",

@@ -4,9 +4,9 @@ use super::Lang;
 use super::fill::{catalogue, fill};
 use super::naming::{node_list, shortened, with_thousands_separators};
 use paxos_engine::node::{Anomaly, AnsweredRequest, ContractError, ContractRule, Value};
-use paxos_engine::world::{CodeViolation, Lag, Property, Violation};
+use paxos_engine::world::{CodeViolation, Lag, Violation};
 use paxos_session::chaos::TestProgress;
-use paxos_session::{EventView, ReasonView, Stall};
+use paxos_session::{EventView, Stall};
 
 pub use super::contract::contract_error_text;
 
@@ -110,8 +110,7 @@ pub fn contract_verdict<'a>(lang: Lang, found: impl IntoIterator<Item = &'a Viol
 
 /// Returns the verdict for an event that breaks the contract with a client's answer.
 pub fn store_verdict(lang: Lang, event: &EventView) -> Option<&'static str> {
-    let is_it = event.newly_broken == [Property::Contract] && event.reasons.iter().any(ReasonView::is_answer);
-    is_it.then_some(CodeWords::of(lang).not_linearizable)
+    event.shows_store_anomaly().then_some(CodeWords::of(lang).not_linearizable)
 }
 
 /// States an expectation about a rule that is a property.

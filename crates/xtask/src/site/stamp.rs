@@ -125,7 +125,8 @@ fn list_posters(folder: &Path) -> Result<()> {
 fn bundle(folder: &Path) -> Result<String> {
     let www = folder.join("www");
     // blocks.js imports embed.js, so it comes first.
-    for (entry, format) in [("blocks.js", "iife"), ("embed.js", "iife"), ("unpack.js", "esm"), ("unpacking.js", "esm")] {
+    for (entry, format) in [("blocks.js", "iife"), ("embed.js", "iife"), ("unpack.js", "esm"), ("unpacking.js", "esm")]
+    {
         let file = www.join(entry);
         files::write(&file, editor::minified(&file, &["--bundle", &format!("--format={format}")])?)?;
     }

@@ -215,6 +215,8 @@ pub enum Fact {
     Breaks {
         property: Property,
         rival: Option<Value>,
+        /// Whether the store is not linearizable.
+        is_of_store: bool,
     },
     /// No value is chosen by the end.
     Undecided,

@@ -117,7 +117,8 @@ impl<'a> Record<'a> {
             let is_second = |slot, value: &Value| self.history.first_chosen(slot).is_some_and(|it| it.1 != value);
             let rival = event.newly_chosen.iter().find(|(slot, vote)| is_second(*slot, &vote.value));
             let rival = rival.map(|(_, vote)| vote.value.clone());
-            self.note(index, node, Fact::Breaks { property: *property, rival });
+            let is_of_store = event.shows_store_anomaly();
+            self.note(index, node, Fact::Breaks { property: *property, rival, is_of_store });
         }
         if event.crashed_after.is_some() {
             self.note(index, node, Fact::Crashes);

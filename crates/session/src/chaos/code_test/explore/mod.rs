@@ -25,6 +25,8 @@ mod mix;
 mod network;
 mod reads;
 mod steps;
+#[cfg(test)]
+mod tests;
 mod trunks;
 mod waiting;
 

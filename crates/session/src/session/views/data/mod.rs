@@ -279,6 +279,14 @@ pub struct EventView {
     pub newly_broken: Vec<Property>,
 }
 
+impl EventView {
+    /// Whether a client's answer breaks the contract, which means that the store is not linearizable.
+    #[doc(hidden)]
+    pub fn shows_store_anomaly(&self) -> bool {
+        self.newly_broken == [Property::Contract] && self.reasons.iter().any(ReasonView::is_answer)
+    }
+}
+
 /// A write to the disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WrittenView {
