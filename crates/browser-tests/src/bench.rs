@@ -78,12 +78,14 @@ pub async fn run(mut options: Options) -> Result<()> {
     }
 }
 
-/// Measures the whole tab, so each time includes the start of a worker.
+/// Measures the whole tab. A small search starts the worker first, so that unpacking the program does not count.
 async fn measure_searches(browsers: &Browsers, site: &Site, native: &[f64]) -> Result<()> {
     println!("Searches with all reductions, in Chromium");
     let page = open(browsers, site).await?;
     tokio::time::sleep(SETTLING_TIME).await;
     for (index, (name, text)) in SEARCHES.into_iter().enumerate() {
+        search::run(&page, &SearchRequest { text: cluster(1, 1, 0), plain: false }).await?;
+        tokio::time::sleep(Duration::from_secs(1)).await;
         let asked = SearchRequest { text: text.to_owned(), plain: false };
         let [before, _] = page.browser.processor_seconds();
         let found = search::run(&page, &asked).await?;

@@ -117,7 +117,7 @@ catalogue! {
 catalogue! {
     pub struct SearchLimitWords {
         limits: "The search stops at {states} states or {megabytes} MB, and then leaves out the longer schedules." | "搜索达到 {states} 个状态或 {megabytes} MB 时就会停止，更长的调度不再搜索。",
-        limits_likely: "With {servers:1 server|# servers} and {requests:no requests|1 request|# requests}, it will probably get that far, unless it finds what it looks for." | "有 {servers} 台服务器和 {requests} 个请求时，除非提前找到答案，搜索很可能会达到这个上限。",
+        limits_likely: "With {servers:1 server|# servers} and {requests:no requests|1 request|# requests}, it will probably reach that limit, unless it finds an answer first." | "有 {servers} 台服务器和 {requests} 个请求时，除非提前找到答案，搜索很可能会达到这个上限。",
         violated_somehow: "“{property}” can be broken in {length:1 step|# steps}. The search for a shorter way ended early." | "“{property}”可以在 {length} 步内被破坏。寻找更短方式的搜索提前结束了。",
     }
 }
