@@ -26,10 +26,10 @@ const QUICK: [&str; 7] = [
     "own-slot.js",
 ];
 
-/// This one puts a broken snapshot together, and throws as it reads it.
-const THROWING: &str = "cedar-repeated-chunk.js";
+/// These throw as they read a broken snapshot, or an entry that a lost one covered.
+const THROWING: [&str; 2] = ["cedar-repeated-chunk.js", "maple-install-not-dirty.js"];
 /// The number of bugs that *Test* finds with its usual seed.
-const FOUND: usize = 136;
+const FOUND: usize = 149;
 
 /// Every server keeps a store of its own.
 const UNREPLICATED: &str = "function onRequest(node, text, request) {
@@ -79,7 +79,7 @@ fn every_faulty_script_fails_in_a_run_that_its_link_replays() {
         assert!(!only_stalls || finding.failure == TestFailure::NoProgress, "{name}: {:?}", finding.failure);
         assert!(name != "raft-figure-8.js" || finding.moves <= 40, "{} moves", finding.moves);
         let is_refused = format(&finding.scenario).contains("expect contract");
-        assert!(!is_refused || name == THROWING, "{name} is refused");
+        assert!(!is_refused || THROWING.contains(&name.as_str()), "{name} is refused");
         shown += usize::from(shows_faulty_handler(&name, &finding.scenario));
         assert_link_replays(&name, finding);
     }

@@ -10,7 +10,7 @@ use crate::scenario::Settings;
 use crate::session::branches::branch::Branch;
 use crate::session::edits::Previewer;
 use crate::session::why::Notes;
-use crate::session::{ReasonView, RunHistory, TracedStep};
+use crate::session::{RunHistory, TracedStep};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
 use paxos_engine::world::Property;
@@ -185,9 +185,7 @@ fn marks(branch: &Branch) -> Vec<Mark> {
     marks.extend(sample(branch.timeline.takeovers()).map(|it| after(it.event, MarkKind::Leader(it.leader))));
     marks.extend(sample(&history.decisions()).map(|&(index, value)| after(index, MarkKind::Decision(value.clone()))));
     let broken = |index: usize, property| match history.event(index) {
-        Some(event) if property == Property::Contract && event.reasons.iter().any(ReasonView::is_answer) => {
-            MarkKind::NotLinearizable
-        }
+        Some(event) if event.shows_store_anomaly() => MarkKind::NotLinearizable,
         _ => MarkKind::Broken(property),
     };
     marks.extend(sample(history.broken()).map(|&(index, property, _)| after(index, broken(index, property))));

@@ -123,8 +123,7 @@ impl ReasonView {
     }
 
     /// Whether the reason says that a client has received its answer.
-    #[doc(hidden)]
-    pub fn is_answer(&self) -> bool {
+    pub(in crate::session) fn is_answer(&self) -> bool {
         ProtocolName::ALL.into_iter().any(|name| with_protocol!(name, P => P::answer(self).is_some()))
     }
 
