@@ -11,7 +11,6 @@
 
 use super::abstraction::Abstraction;
 use super::local::{OrUnstored, Reach, TransitionSummary};
-use super::shared::RecentResults;
 use super::{Cluster, Move, MoveKind, PackedState, ThreadSafe};
 use crate::node::Protocol;
 use crate::search::{Fingerprint, Model, ModelProperty, NeedsWriteAccess, SharedModel, mix};
@@ -33,19 +32,13 @@ type Candidates = TinyVec<[Candidate; 16]>;
 pub struct Saturated<P: Protocol> {
     cluster: Cluster<P>,
     abstraction: Option<Abstraction<P>>,
-    /// The sums of some saturated states. Steps of different nodes commute, so a step often leads straight to one.
-    recent: RecentResults,
 }
 
 impl<P: Protocol> Saturated<P> {
     /// Returns `None` for a protocol with connections, where an extra message delays the messages behind it. Also
     /// returns `None` under [limits](Cluster::with_limits), where a silent step can lose messages or use up a timeout.
     pub fn new(cluster: Cluster<P>) -> Option<Self> {
-        (!P::STREAMS && cluster.limits.allow_all()).then(|| Self {
-            abstraction: Abstraction::of(&cluster),
-            cluster,
-            recent: RecentResults::default(),
-        })
+        (!P::STREAMS && cluster.limits.allow_all()).then(|| Self { abstraction: Abstraction::of(&cluster), cluster })
     }
 
     #[doc(hidden)]
@@ -215,23 +208,8 @@ impl<P: Protocol> Cluster<P> {
         Ok(Some(next))
     }
 
-    fn saturated_successor(
-        &self,
-        state: &PackedState,
-        a_move: &Move,
-        recent: &RecentResults,
-    ) -> OrUnstored<Option<PackedState>, P> {
-        let Some(next) = self.successor(state, a_move)? else { return Ok(None) };
-        if recent.get(next.sum).is_some() {
-            debug_assert!(
-                self.saturate(next.clone(), Some((*a_move, state)), drop).is_ok_and(|after| after == next),
-                "a silent step is left"
-            );
-            return Ok(Some(next));
-        }
-        let next = self.saturate(next, Some((*a_move, state)), drop)?;
-        recent.insert(next.sum, 0);
-        Ok(Some(next))
+    fn saturated_successor(&self, state: &PackedState, a_move: &Move) -> OrUnstored<Option<PackedState>, P> {
+        self.successor(state, a_move)?.map(|next| self.saturate(next, Some((*a_move, state)), drop)).transpose()
     }
 }
 
@@ -254,7 +232,7 @@ impl<P: Protocol> Model for Saturated<P> {
     }
 
     fn next(&mut self, state: &PackedState, a_move: &Move) -> Option<PackedState> {
-        self.cluster.with_write_access(|cluster| cluster.saturated_successor(state, a_move, &self.recent))
+        self.cluster.with_write_access(|cluster| cluster.saturated_successor(state, a_move))
     }
 
     fn fingerprint(&self, state: &PackedState) -> Fingerprint {
@@ -299,7 +277,7 @@ impl<P: ThreadSafe> SharedModel for Saturated<P> {
     }
 
     fn shared_next(&self, state: &PackedState, a_move: &Move) -> Result<Option<PackedState>, NeedsWriteAccess> {
-        self.cluster.saturated_successor(state, a_move, &self.recent).map_err(|_| NeedsWriteAccess)
+        self.cluster.saturated_successor(state, a_move).map_err(|_| NeedsWriteAccess)
     }
 
     fn shared_holds(&self, property: usize, state: &PackedState) -> bool {

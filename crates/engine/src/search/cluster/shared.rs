@@ -131,26 +131,16 @@ impl RecentResults {
 
     /// Each place has the result, and the XOR of key and result. If two threads write at once, neither key matches.
     #[inline]
-    pub fn get(&self, key: u64) -> Option<u64> {
+    pub fn get_or_compute(&self, key: u64, compute: impl FnOnce() -> u64) -> u64 {
         let [result, check] = &self.0[key as usize % Self::LEN];
         let known = result.load(Relaxed);
-        (check.load(Relaxed) ^ known == key && key != 0).then_some(known)
-    }
-
-    #[inline]
-    pub fn insert(&self, key: u64, value: u64) {
-        let [result, check] = &self.0[key as usize % Self::LEN];
-        result.store(value, Relaxed);
-        check.store(value ^ key, Relaxed);
-    }
-
-    #[inline]
-    pub fn get_or_compute(&self, key: u64, compute: impl FnOnce() -> u64) -> u64 {
-        self.get(key).unwrap_or_else(|| {
-            let computed = compute();
-            self.insert(key, computed);
-            computed
-        })
+        if check.load(Relaxed) ^ known == key && key != 0 {
+            return known;
+        }
+        let computed = compute();
+        result.store(computed, Relaxed);
+        check.store(computed ^ key, Relaxed);
+        computed
     }
 }
 
