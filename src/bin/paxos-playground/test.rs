@@ -36,7 +36,7 @@ The scenario says “protocol script”, and its JavaScript follows the line “
 to five nodes, and its broadcasts reach bare majorities. Messages are lost, late or repeated, and
 nodes crash, even between two effects. Every step is checked for agreement, validity and one-leader.
 
-In a log or a store, some runs have 45 to 130 requests, and a server that falls far behind.
+In a log or a store, some runs have 45 to 170 requests, and a server that falls far behind.
 
 Some of the runs also check progress. The faults end, though a minority may stay down. The rest
 depends on --task, or else on the scenario's setting “task”:
