@@ -107,8 +107,8 @@ impl<P: Liveness> Explorer<'_, P> {
         let work = self.cluster.work;
         self.known.trunks.count += 1;
         let count = self.known.trunks.count;
-        let sequel =
-            self.known.trunks.start_of_sequel().filter(|_| count % 2 == 0 && self.dice.chance(chances::SEQUEL));
+        let start = self.known.trunks.start_of_sequel();
+        let sequel = start.filter(|_| count.is_multiple_of(2) && self.dice.chance(chances::SEQUEL));
         match (sequel, count) {
             (Some(start), _) => self.grow_sequel(start),
             // Without a laggard, every state near a compaction can be the last one that a server sees.
