@@ -28,8 +28,8 @@ const QUICK: [&str; 7] = [
 
 /// These throw as they read a broken snapshot, or an entry that a lost one covered.
 const THROWING: [&str; 2] = ["cedar-repeated-chunk.js", "maple-install-not-dirty.js"];
-/// The number of bugs that *Test* finds with its usual seed.
-const FOUND: usize = 148;
+/// The number of bugs that *Test* must find with its usual seed.
+const FOUND: usize = 149;
 
 /// Every server keeps a store of its own.
 const UNREPLICATED: &str = "function onRequest(node, text, request) {
