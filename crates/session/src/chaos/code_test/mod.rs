@@ -40,7 +40,7 @@ use paxos_engine::world::Property;
 use paxos_protocols::with_protocol;
 
 /// The most work after which a test gives up, unless it lacks runs. A cached step costs 1, and a call of a handler 20.
-pub const TEST_WORK: u64 = 7_500_000;
+pub const TEST_WORK: u64 = 8_000_000;
 /// Code that decides one value or elects a leader needs no long runs.
 const SINGLE_OUTCOME_WORK: u64 = 5_000_000;
 /// The seed of the page and of marking, and the default of the command line.
@@ -195,7 +195,7 @@ impl NodeTest {
 
     /// Returns the most work, including overtime. A slow log fits few runs into a batch, so they share few steps.
     fn max_work(&self) -> u64 {
-        SINGLE_OUTCOME_WORK * if self.keeps_log() { 15 } else { 4 }
+        self.planned_work() * if self.keeps_log() { 10 } else { 4 }
     }
 
     /// Overtime goes on only while the runs come fast enough to suffice by [`Self::max_work`].
