@@ -52,9 +52,9 @@ catalogue! {
         outdated: "Before your last change" | "上次修改之前",
 
         nothing_found: "No failure in {runs} runs" | "{runs} 次运行均未出错",
-        tried: "They had 3 to 5 servers, crashes, and lost, late and repeated messages. {healed} of them also had to {goal}."
+        tried: "The runs had 3 to 5 servers, crashes, and lost, late and repeated messages. {healed} of them also had to {goal}."
             | "这些运行有 3 到 5 台服务器，包含崩溃以及消息的丢失、延迟和重复。其中 {healed} 次还必须{goal}。",
-        tried_built_in: "They had crashes, and lost, late and repeated messages." | "这些运行包含崩溃以及消息的丢失、延迟和重复。",
+        tried_built_in: "The runs had crashes, and lost, late and repeated messages." | "这些运行包含崩溃以及消息的丢失、延迟和重复。",
         must_decide: "decide in the end" | "最终作出决定",
         must_log: "decide new values on every running server" | "在每台未崩溃的服务器上决定新的值",
         must_reply: "answer every client in the end" | "最终回复每个客户端",
