@@ -66,6 +66,7 @@ JSON:
   For the likeliest cause, found also has "misstep": {"step": 7, "node": "n2", "what": "…",
   "line": 133, "source": "node.save(…);", "handler": "onMessage \"Vote\""}. For a crash between
   two steps, the last three are null. Its "story" lists all the steps that are worth a look.
+  Where progress is broken, these are the steps that the run keeps repeating.
   A pass has "never_ran": ["onTimer", "Snapshot"] if some handlers or types of message never ran.
 
 Exit status:

@@ -32,7 +32,8 @@ pub struct Misstep {
 }
 
 impl Misstep {
-    /// Plays a scenario, and traces its first violation back. Returns `None` for a built-in protocol or refused code.
+    /// Plays a scenario, and traces its first violation back. If it rightly expects `progress broken`, this lists the
+    /// steps that it repeats. Returns `None` for a built-in protocol or refused code.
     pub fn of(scenario: &Scenario) -> Option<Self> {
         TracedStep::of(scenario).as_ref().map(misstep)
     }
@@ -64,7 +65,10 @@ pub fn story_labels(cause: &TracedStep, lang: Lang) -> Vec<StoryLabel> {
             Blame::LeadsWithout | Blame::LeadsFirst => words.label_leads,
             Blame::Mismatch => words.label_mismatch,
             Blame::Asserts => words.label_asserts,
-            Blame::Triggers => words.label_sends,
+            Blame::Triggers | Blame::KeepsReacting | Blame::KeepsSending => words.label_sends,
+            Blame::KeepsSilent => words.label_silent,
+            Blame::Restarts => words.label_restarts,
+            Blame::TakesOffice => words.label_takes_office,
             Blame::CutsSave | Blame::LeavesUnsaved => words.label_unsaved,
             Blame::SavesSnapshot => words.label_snapshot,
             Blame::Votes => words.label_votes,
@@ -125,6 +129,11 @@ fn template(blame: Blame, words: &MisstepWords) -> &'static str {
         Blame::ActsOnOldTerm => words.acts_on_old_term,
         Blame::ActsAfterRestart => words.acts_after_restart,
         Blame::ActsLate => words.acts_late,
+        Blame::Restarts => words.restarts,
+        Blame::TakesOffice => words.takes_office,
+        Blame::KeepsReacting => words.keeps_reacting,
+        Blame::KeepsSilent => words.keeps_silent,
+        Blame::KeepsSending => words.keeps_sending,
     }
 }
 

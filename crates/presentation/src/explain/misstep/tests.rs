@@ -147,3 +147,41 @@ fn a_stale_answer_is_told_from_the_write_that_it_misses() {
         assert_eq!((found.position, &story[..]), (cause, expected));
     }
 }
+
+fn story_of(scenario: &Scenario) -> Vec<(String, Option<u32>)> {
+    let story = Misstep::of(scenario).map(|it| it.story).unwrap_or_default();
+    story.into_iter().map(|step| (step.words.en, step.line)).collect()
+}
+
+#[test]
+fn a_story_has_the_last_restart_and_the_last_election() {
+    let lines = "propose n1 \"a\"\ncrash n1\nrestart n1\npropose n2 \"lead\"\npropose n2 \"b\"";
+    let code = "function onStart(node) {}
+        function onRequest(node, value) { if (value === 'lead') node.lead(1); else node.decide(value, 1); }";
+    let story = story_of(&scenario("log", lines, code));
+    let expected = [("n1 restarts, and has only its disk.", 1), ("n2 becomes the leader.", 2)];
+    assert_eq!(story[1..3], expected.map(|(words, line)| (words.to_owned(), Some(line))), "{story:?}");
+}
+
+#[test]
+fn a_stall_lists_only_the_steps_that_repeat() {
+    let code = "function onRequest(node) { node.send(3, { type: 'Hello' }); node.setTimer('retry'); }
+        function onTimer(node) { node.send(2, { type: 'Ask' }); node.setTimer('retry'); }
+        function onMessage(node, from, { type }) {
+          if (type === 'Ask') node.send(from, { type: 'Refuse' });
+        }";
+    let story = |ending: &str| {
+        let text = format!("paxos 1\nprotocol script\ntask log\npropose n1 \"a\"\n{ending}\ncode\n{code}");
+        let mut story = story_of(&parse(&text).expect(ending));
+        story.sort();
+        story
+    };
+    let expected = [
+        ("n1 keeps getting “Refuse”, and sends nothing for it.", 3),
+        ("n1 keeps sending “Ask” when its timer “retry” fires.", 2),
+        ("n2 keeps getting “Ask”, and sending “Refuse”.", 4),
+    ];
+    assert_eq!(story("run 2000\nexpect progress broken"), expected.map(|(words, line)| (words.to_owned(), Some(line))));
+    assert_eq!(story("run 150\nexpect progress broken"), []);
+    assert_eq!(story("run 2000"), []);
+}

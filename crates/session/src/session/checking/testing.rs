@@ -1,8 +1,10 @@
 //! Plays the failing run of a test, to find its evidence.
 
 use crate::chaos::TestFailure;
-use crate::scenario::{Scenario, Statement};
-use crate::session::{EventKind, Session};
+use crate::scenario::{Expectation, Scenario, Statement};
+use crate::session::views::viewable::Viewable;
+use crate::session::{EventKind, ExpectationView, Session, TracedStep, View};
+use crate::with_running;
 use paxos_engine::node::{CodeTask, NodeId, Value};
 use paxos_engine::sim::Command;
 use paxos_engine::world::{Lag, Violation};
@@ -34,23 +36,57 @@ pub struct Stall {
 impl TestEvidence {
     /// Returns `None` if the scenario does not fail in this way.
     pub fn of(scenario: &Scenario, failure: TestFailure) -> Option<Self> {
-        let mut session = Session::new(scenario.clone());
-        session.play_out();
+        Self::of_run(&played(scenario), failure)
+    }
+
+    /// The run must have been played to its end.
+    #[doc(hidden)]
+    pub fn of_run(session: &Session, failure: TestFailure) -> Option<Self> {
         let view = session.view_at(usize::MAX);
         match failure {
             TestFailure::Broken(property) => {
                 view.properties.into_iter().find(|it| it.property == property)?.breach.map(Self::Violation)
             }
             TestFailure::NoProgress => {
-                let down: Vec<_> = view.nodes.iter().filter(|node| !node.up).map(|node| node.id).collect();
-                let (waiting, wanted) = first_waiting(&session, &down).unzip();
-                let asked = waiting.or(scenario.requests().pop().map(|(node, _)| node));
+                let down = down_nodes(&view);
+                let (waiting, wanted) = first_waiting(session, &down).unzip();
+                let asked = waiting.or(session.scenario().requests().pop().map(|(node, _)| node));
                 let stall =
-                    Stall { asked, down, is_idle: view.next_tick.is_none(), ignored: ignored_type(&session), wanted };
+                    Stall { asked, down, is_idle: view.next_tick.is_none(), ignored: ignored_type(session), wanted };
                 session.expectations().iter().all(|it| it.held == Some(true)).then_some(Self::Stalled(stall))
             }
         }
     }
+}
+
+impl TracedStep {
+    /// Plays a scenario, and traces its first violation back. If it rightly expects `progress broken`, this lists the
+    /// steps that it repeats. Returns `None` for a built-in protocol or refused code.
+    pub fn of(scenario: &Scenario) -> Option<Self> {
+        Self::of_run(&played(scenario))
+    }
+
+    /// The run must have been played to its end.
+    pub fn of_run(run: &Session) -> Option<Self> {
+        let (branch, settings) = (run.branch(), &run.scenario().settings);
+        let stalls = |it: &ExpectationView| it.expectation == Expectation::Progress(false) && it.held == Some(true);
+        let is_stall = run.history().broken().is_empty() && run.expectations().iter().any(stalls);
+        if !is_stall {
+            return branch.timeline.misstep(&branch.event_index);
+        }
+        let waits = first_waiting(run, &down_nodes(&run.view_at(usize::MAX))).map(|(node, _)| node);
+        with_running!(settings.protocol, P => P::repeated_steps(settings, run.history(), waits))
+    }
+}
+
+fn played(scenario: &Scenario) -> Session {
+    let mut session = Session::new(scenario.clone());
+    session.play_out();
+    session
+}
+
+fn down_nodes(view: &View) -> Vec<NodeId> {
+    view.nodes.iter().filter(|node| !node.up).map(|node| node.id).collect()
 }
 
 /// Returns a server of a log that lags behind the last request, or a client of a store that lacks a reply.
@@ -79,9 +115,7 @@ fn ignored_type(run: &Session) -> Option<&'static str> {
     // After the faults, every message of a type may be stale. A run without them shows whether the code handles it.
     let mut calm = run.scenario().clone();
     calm.body.retain(|line| matches!(line.what, Statement::Command(Command::Propose { .. }) | Statement::Run(_)));
-    let mut calm = Session::new(calm);
-    calm.play_out();
-    let handled = effects_by_type(&calm)?;
+    let handled = effects_by_type(&played(&calm))?;
     idle.into_keys().find(|kind| handled.get(kind) == Some(&false))
 }
 

@@ -136,15 +136,6 @@ impl Session {
     }
 }
 
-impl super::TracedStep {
-    /// Plays a scenario, and traces its first violation back. Returns `None` for a built-in protocol or refused code.
-    pub fn of(scenario: &crate::scenario::Scenario) -> Option<Self> {
-        let mut session = Session::new(scenario.clone());
-        session.play_out();
-        session.branch().timeline.misstep(&session.branch().event_index)
-    }
-}
-
 fn branch_view(branch: &Branch) -> BranchView {
     BranchView {
         parent: branch.parent,

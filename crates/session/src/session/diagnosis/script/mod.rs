@@ -2,11 +2,14 @@
 //!
 //! The result states only what happened in that step. Which step is to blame is a guess: the logs give the best
 //! one, and without them it is the decision or leadership that the violation names. `story` traces a store's replies,
-//! and `suspects` adds the crashes, votes and old messages that have a part in any violation.
+//! and `suspects` adds the crashes, votes and old messages that have a part in any violation. A run without
+//! progress has no violation, so `stall` lists the steps that it repeats.
 
+mod stall;
 mod story;
 mod suspects;
 
+pub(in crate::session) use self::stall::repeated_steps;
 use crate::session::views::viewable::script::entry::Entry;
 use crate::session::views::viewable::script::sketch::{Log, Sketch};
 use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
@@ -85,6 +88,14 @@ fn cause(run: &Run<'_>, violation: &CodeViolation) -> Option<TracedStep> {
             Some(run.blame(Act { step, reason }, Blame::Asserts, Vec::new()))
         }
         CodeViolation::Refused(_, error) => run.contradiction(error.anomaly.as_ref()?),
+    }
+}
+
+impl TracedStep {
+    /// Sets the story, in the order of the run. A single step needs none.
+    fn with_story(self, mut story: Vec<Self>) -> Self {
+        story.sort_by_key(|step| step.position);
+        Self { story: if story.len() > 1 { story } else { Vec::new() }, ..self }
     }
 }
 
@@ -171,18 +182,22 @@ impl<'a> Run<'a> {
         let lead = suspects.iter().find(|it| TELLING.contains(&it.blame)).unwrap_or(&cause).clone();
         let (telling, others): (Vec<_>, Vec<_>) = suspects.into_iter().partition(|it| TELLING.contains(&it.blame));
         let ending = self.second_decision(violation);
-        let triggers = [Some(&cause), ending.as_ref()].into_iter().flatten().filter_map(|it| self.trigger(it));
-        let triggers: Vec<_> = triggers.filter(|_| telling.is_empty()).collect();
-        for step in
-            telling.into_iter().chain(others).chain(ending).chain(suspects::first_of_each_handler(triggers.into_iter()))
-        {
+        let background = if telling.is_empty() { self.background(&cause, ending.as_ref()) } else { Vec::new() };
+        for step in telling.into_iter().chain(others).chain(ending).chain(background) {
             let is_told = story.iter().any(|it| it.position == step.position && !TELLING.contains(&step.blame));
             if step == lead && !story.contains(&lead) || story.len() < MAX_STORY_STEPS && !is_told {
                 story.push(step);
             }
         }
-        story.sort_by_key(|step| step.position);
-        TracedStep { story: if story.len() > 1 { story } else { Vec::new() }, ..lead }
+        lead.with_story(story)
+    }
+
+    /// Returns the steps that lead up to a violation for which no step is clearly to blame.
+    fn background(&self, cause: &TracedStep, ending: Option<&TracedStep>) -> Vec<TracedStep> {
+        let triggers = [cause].into_iter().chain(ending).filter_map(|step| self.trigger(step));
+        let election = self.last_election();
+        let last_vote = election.as_ref().and_then(|step| self.trigger(step));
+        suspects::first_of_each_handler(triggers.chain(self.last_restart()).chain(election).chain(last_vote)).collect()
     }
 
     fn second_decision(&self, violation: &CodeViolation) -> Option<TracedStep> {

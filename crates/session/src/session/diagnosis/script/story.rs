@@ -66,7 +66,7 @@ impl Run<'_> {
         story.push(answer.clone());
         story.sort_by_key(|step| step.position);
         let cause = CAUSES.iter().find_map(|blame| story.iter().find(|it| it.blame == *blame)).cloned();
-        Some(TracedStep { story: if story.len() > 1 { story } else { Vec::new() }, ..cause.unwrap_or(answer) })
+        Some(cause.unwrap_or(answer).with_story(story))
     }
 
     pub(super) fn steps_of(&self, node: NodeId, until: usize) -> impl DoubleEndedIterator<Item = &Step> {

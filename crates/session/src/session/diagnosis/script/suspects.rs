@@ -5,7 +5,7 @@
 
 use super::{Act, Run, Step};
 use crate::session::views::viewable::script::entry::{Fields, TERM, number};
-use crate::session::{Blame, BlameDetail as Detail, TracedStep};
+use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
 use paxos_engine::node::{Data, NodeId};
 use paxos_protocols::script::{Deed, Handler, Message, Reason, call};
 
@@ -62,6 +62,10 @@ impl Step {
             Reason::Did(deed) => matches!(deed, Deed::Saved { .. } | Deed::Decided(..) | Deed::Led(_)),
             Reason::Refused(_) => true,
         })
+    }
+
+    fn is_leader(&self) -> bool {
+        self.own().is_some_and(|it| it.role == Some(CustomRole::Leader))
     }
 
     fn has_led(&self) -> bool {
@@ -197,6 +201,22 @@ impl Run<'_> {
             vec![("type", Detail::Command(Some(message.kind.to_string()))), ("other", Detail::Node(from))];
         details.extend([("old", term), ("term", own_term)].map(|(name, it)| (name, Detail::Number(it.unwrap_or(0)))));
         Some(self.blame(act, blame, details))
+    }
+
+    /// Finds the last restart in which the code has read its disk.
+    pub(super) fn last_restart(&self) -> Option<TracedStep> {
+        let starts =
+            |it: &Reason| matches!(it, Reason::Called(call) if call.handler == Handler::Start && call.is_defined);
+        let has_crashed = |step: &Step| self.before(step).is_some_and(|it| it.loses_memory);
+        let step = self.steps.iter().rfind(|step| step.reasons.first().is_some_and(starts) && has_crashed(step))?;
+        Some(self.blame(Act { step, reason: 0 }, Blame::Restarts, Vec::new()))
+    }
+
+    /// Finds the last step in which a server takes office. It then decides what survives from the earlier leaders.
+    pub(super) fn last_election(&self) -> Option<TracedStep> {
+        let is_new = |step: &Step| !step.loses_memory && !self.before(step).is_some_and(Step::is_leader);
+        let step = self.steps.iter().rfind(|step| step.is_leader() && is_new(step))?;
+        Some(self.blame(Act { step, reason: 0 }, Blame::TakesOffice, Vec::new()))
     }
 
     /// Returns the step that sent the message on which a traced step acts.

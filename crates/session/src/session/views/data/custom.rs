@@ -86,6 +86,11 @@ pub enum Blame {
     ActsOnOldTerm,
     ActsAfterRestart,
     ActsLate,
+    Restarts,
+    TakesOffice,
+    KeepsReacting,
+    KeepsSilent,
+    KeepsSending,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -99,6 +99,10 @@ pub trait Viewable: ScenarioProtocol {
     fn misstep(_timeline: &Timeline<Self>, _broken_by: usize, _violation: &Violation) -> Option<TracedStep> {
         None
     }
+    /// Lists the steps of a user's code that a run without progress repeats. It prefers those of the node that `waits`.
+    fn repeated_steps(_settings: &Settings, _history: RunHistory<'_>, _waits: Option<NodeId>) -> Option<TracedStep> {
+        None
+    }
     /// Returns the number of commands that this client has accepted. Only protocols in which a command can take several
     /// requests need to override this.
     fn commands_accepted(&self) -> Option<u32> {

@@ -5,7 +5,7 @@ pub(in crate::session) mod sketch;
 mod table;
 
 use crate::scenario::{Expectation, ScenarioProtocol, Settings};
-use crate::session::diagnosis::script::misstep;
+use crate::session::diagnosis::script::{misstep, repeated_steps};
 use crate::session::views::viewable::{NodeDetails, Viewable};
 use crate::session::{
     ClientView, CodeStep, CustomState, EventView, LogView, MessageContent, QuorumView, ReasonView, RoleView,
@@ -108,6 +108,10 @@ impl Viewable for ScriptNode {
 
     fn misstep(timeline: &Timeline<Self>, broken_by: usize, violation: &Violation) -> Option<TracedStep> {
         if let Violation::Code(violation) = violation { misstep(timeline, broken_by, violation) } else { None }
+    }
+
+    fn repeated_steps(settings: &Settings, history: RunHistory<'_>, waits: Option<NodeId>) -> Option<TracedStep> {
+        repeated_steps(&Self::config(settings), history, waits)
     }
 
     fn code_warnings(settings: &Settings, history: RunHistory<'_>, events: Range<usize>) -> Vec<ContractError> {
