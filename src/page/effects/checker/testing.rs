@@ -57,7 +57,8 @@ fn failed_run(status: TestStatus) -> Option<FailedRun> {
     let (failure, scenario) = (TestFailure::from_word(&status.failure?)?, parse(&status.text?).ok()?);
     let mut run = Session::new(scenario.clone());
     run.play_out();
-    let (evidence, misstep) = (TestEvidence::of_run(&run, failure)?, TracedStep::of_run(&run));
+    let evidence = TestEvidence::of_run(&run, failure)?;
+    let misstep = TracedStep::of_run(&run);
     let warnings = Session::code_warnings_of(&scenario);
     let finding = TestFinding::new(failure, status.moves?, scenario);
     Some(FailedRun { finding, evidence, misstep, warnings })

@@ -68,12 +68,12 @@ impl TracedStep {
 
     /// The run must have been played to its end.
     pub fn of_run(run: &Session) -> Option<Self> {
-        let (branch, settings) = (run.branch(), &run.scenario().settings);
         let stalls = |it: &ExpectationView| it.expectation == Expectation::Progress(false) && it.held == Some(true);
         let is_stall = run.history().broken().is_empty() && run.expectations().iter().any(stalls);
         if !is_stall {
-            return branch.timeline.misstep(&branch.event_index);
+            return run.branch().timeline.misstep(&run.branch().event_index);
         }
+        let settings = &run.scenario().settings;
         let waits = first_waiting(run, &down_nodes(&run.view_at(usize::MAX))).map(|(node, _)| node);
         with_running!(settings.protocol, P => P::repeated_steps(settings, run.history(), waits))
     }

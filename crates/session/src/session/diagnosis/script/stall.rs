@@ -31,7 +31,8 @@ pub(in crate::session) fn repeated_steps(
 
 /// Returns the servers' steps from the second half of the time, when the faults are long over.
 fn last_steps(history: RunHistory<'_>) -> Vec<Step> {
-    let (moments, count) = (history.moments(), history.event_count());
+    let moments = history.moments();
+    let count = history.event_count();
     let half_time = moments.last().map_or(0, |end| end.tick / 2);
     let first = moments.partition_point(|it| it.tick <= half_time).max(count.saturating_sub(MAX_EVENTS));
     let steps = (first..count).filter_map(|index| Step::without_state(index + 1, &*history.event(index)?));
