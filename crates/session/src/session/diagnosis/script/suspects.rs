@@ -203,7 +203,7 @@ impl Run<'_> {
         Some(self.blame(act, blame, details))
     }
 
-    /// Finds the last restart in which the code has read its disk.
+    /// Finds the last restart. Code without `onStart` has no line to show for it.
     pub(super) fn last_restart(&self) -> Option<TracedStep> {
         let starts =
             |it: &Reason| matches!(it, Reason::Called(call) if call.handler == Handler::Start && call.is_defined);
@@ -212,7 +212,7 @@ impl Run<'_> {
         Some(self.blame(Act { step, reason: 0 }, Blame::Restarts, Vec::new()))
     }
 
-    /// Finds the last step in which a server takes office. It then decides what survives from the earlier leaders.
+    /// Finds the last step in which a server takes office. Mistakes in recovery happen there.
     pub(super) fn last_election(&self) -> Option<TracedStep> {
         let is_new = |step: &Step| !step.loses_memory && !self.before(step).is_some_and(Step::is_leader);
         let step = self.steps.iter().rfind(|step| step.is_leader() && is_new(step))?;
