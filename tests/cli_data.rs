@@ -118,7 +118,8 @@ fn the_json_has_the_procedure_of_the_guide_whatever_the_files_are() {
     let [one, other] = [folder("data-steps-damaged", with_damaged_log()), folder("data-steps-unsettled", without_logs)]
         .map(|folder| one_object(&run_cli(&["data", &folder, "--json"]).stdout)["rescues"][0].clone());
     assert_eq!((&one["steps"], &one["way_back"]), (&other["steps"], &other["way_back"]));
-    assert_eq!(one["steps"][0]["action"], "ask");
+    let actions: Vec<_> = one["steps"].as_array().expect("a list").iter().map(|step| &step["action"]).collect();
+    assert_eq!(actions[..4], ["back-up", "choose", "stop-clients", "stop-all"]);
     let guide = include_str!("../docs/guides/rescue.md");
     let steps = ["steps", "way_back"].into_iter().flat_map(|key| one[key].as_array().expect("a list"));
     for line in steps.filter_map(|step| step["command"].as_str()).flat_map(str::lines) {
@@ -375,4 +376,78 @@ fn each_answer_names_the_records_whose_zxids_were_used_again() {
         let ran = run_cli(&[&["data", &root], &question[..]].concat());
         assert!((ran.stdout + &ran.stderr).contains("This answer leaves out 0x3 in log.1"), "{question:?}");
     }
+}
+
+const CLIENT: SessionId = SessionId(1);
+
+/// Returns a server that has a snapshot and two znodes.
+fn small_server() -> Writer {
+    let mut writer = Writer::new(Release::V3_8, Time(0));
+    writer.start_epoch(1);
+    writer.snapshot(Compression::None);
+    writer.request(CLIENT, Create("/a", b""));
+    writer.request(CLIENT, Create("/b", b""));
+    writer
+}
+
+/// Writes the folders `s1`, `s2` and so on, and returns the folder above them.
+fn servers(name: &str, writers: &[&Writer]) -> String {
+    let mut files = Vec::new();
+    for (id, writer) in (1..).zip(writers) {
+        files.push((format!("s{id}/myid"), id.to_string().into_bytes()));
+        files.extend(writer.files.iter().map(|(file, bytes)| (format!("s{id}/version-2/{file}"), bytes.clone())));
+    }
+    folder(name, files)
+}
+
+fn only_a_snapshot(writer: &Writer) -> Writer {
+    let mut writer = writer.clone();
+    writer.files.clear();
+    writer.snapshot(Compression::None);
+    writer
+}
+
+#[test]
+fn a_pass_speaks_only_of_the_files() {
+    let ran = run_cli(&["data", &folder("data-pass", healthy()), "--check"]);
+    assert_eq!(ran.status, Some(0));
+    assert!(ran.stderr.contains("That says nothing about running servers"), "{}", ran.stderr);
+}
+
+#[test]
+fn a_repair_does_not_lack_a_record_that_it_holds_with_its_damage() {
+    let mut writer = small_server();
+    writer.request(CLIENT, Create("/big", &[b'x'; 64]));
+    let (_, log) = writer.files.last_mut().expect("a log");
+    let data = log.windows(64).position(|part| part == [b'x'; 64]).expect("the data");
+    log[data + 8..][..32].fill(0);
+    let report = run_cli(&["data", &servers("data-zeros", &[&writer; 3])]).stdout;
+    assert!(report.contains("It holds 1 transaction with its damage") && report.contains("wrong: /big."), "{report}");
+    assert!(!report.contains("It lacks"), "{report}");
+}
+
+#[test]
+fn a_comparison_of_trees_from_different_moments_says_so() {
+    let early = small_server();
+    let mut late = early.clone();
+    late.request(CLIENT, Create("/c", b""));
+    let report = run_cli(&["data", &servers("data-moments", &[&only_a_snapshot(&early), &late])]).stdout;
+    assert!(report.contains("the tree of s1 at 0x100000002 with that of s2 at 0x100000003"), "{report}");
+}
+
+#[test]
+fn the_kept_server_keeps_a_znode_that_the_digests_contradict() {
+    let mut others = small_server();
+    let mut diverged = others.clone();
+    diverged.request(CLIENT, Create("/own", b""));
+    others.request(CLIENT, Set("/a", b"1"));
+    let mut diverged = only_a_snapshot(&diverged);
+    others.snapshot(Compression::None);
+    others.request(CLIENT, Set("/b", b"2"));
+    diverged.files.extend(others.files.last().cloned());
+    let root = servers("data-diverged", &[&diverged, &others, &others]);
+    let repaired = folder("data-diverged-repaired", Vec::new());
+    let ran = run_cli(&["data", &root, "--keep", "s1", "--repair", &repaired]);
+    assert_eq!(ran.status, Some(0), "{}", ran.stderr);
+    assert_eq!(run_cli(&["data", &repaired, "--get", "/own"]).status, Some(0), "{}", ran.stdout);
 }

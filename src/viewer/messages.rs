@@ -296,6 +296,8 @@ messages! {
 
     pub struct DifferenceView {
         pub relation: String,
+        /// A warning if the trees are from different moments.
+        pub moments: Option<String>,
         /// The first transaction that only one of the two servers has, and the index of that server.
         pub first: Option<(usize, TransactionRow)>,
         /// Each list has a heading.

@@ -132,6 +132,12 @@ pub fn contradictions(lang: Lang, rescue: &Rescue) -> Vec<String> {
     rescue.contradictions.iter().map(sentence).collect()
 }
 
+/// Says how little it means that the files need no rescue.
+#[doc(hidden)]
+pub fn pass(lang: Lang) -> &'static str {
+    AdviceWords::of(lang).passes
+}
+
 /// Explains why folders that end at different zxids may need no rescue.
 pub fn uneven_copies(lang: Lang, ensemble: &Ensemble) -> Option<String> {
     let ahead = |server: &Server| {
@@ -195,9 +201,11 @@ fn ranges(lang: Lang, ranges: &[ZxidRange]) -> String {
 fn outcome(lang: Lang, template: &str, outcome: &Outcome) -> String {
     let (words, Outcome { source, zxid, znodes, doubt, .. }) = (AdviceWords::of(lang), outcome);
     let mut text = fill(template, &[("server", source), ("zxid", zxid), ("znodes", &number(*znodes))]);
-    if !outcome.loss.is_empty() {
-        let template = if outcome.loss.uncertain.is_empty() { words.loses } else { words.may_lose };
-        text += &fill(template, &[("loss", &loss(lang, &outcome.loss))]);
+    text.extend(outcome.snapshot_of.as_ref().map(|donor| fill(words.borrowed, &[("donor", donor)])));
+    let missing = outcome.missing();
+    if !missing.is_empty() {
+        let template = if missing.uncertain.is_empty() { words.loses } else { words.may_lose };
+        text += &fill(template, &[("loss", &loss(lang, &missing))]);
     }
     text.extend(doubt.map(|doubt| if doubt == Doubt::NotReplayed { words.not_replayed } else { words.wrong_digests }));
     text.extend(outcome.guesses.iter().map(|one| guess(lang, one)));
@@ -208,15 +216,8 @@ fn outcome(lang: Lang, template: &str, outcome: &Outcome) -> String {
 fn guess(lang: Lang, guess: &Guess) -> String {
     let words = AdviceWords::of(lang);
     match guess {
-        Guess::Mended { zxids, znodes, .. } => {
-            let count: u64 = zxids.iter().map(|range| range.count()).sum();
-            let mut text = fill(words.mended, &[("count", &number(count)), ("ranges", &ranges(lang, zxids))]);
-            if !znodes.is_empty() {
-                text +=
-                    &fill(words.mended_znodes, &[("count", &number(znodes.len())), ("paths", &names(lang, znodes))]);
-            }
-            text
-        }
+        Guess::Mended { zxids, znodes, .. } => doubtful_records(lang, words.mended, zxids, znodes),
+        Guess::Damaged { zxids, znodes, .. } => doubtful_records(lang, words.damaged, zxids, znodes),
         Guess::ClosedAcls { znodes, .. } => lang.pick(" ", "").to_owned() + &closed_acls(lang, znodes),
         Guess::Timeouts { sessions, milliseconds, .. } => {
             let listed = list(lang, sessions.iter().map(ToString::to_string));
@@ -226,6 +227,16 @@ fn guess(lang: Lang, guess: &Guess) -> String {
         // A later release of the reader may know more guesses.
         other => format!(" {other:?}"),
     }
+}
+
+fn doubtful_records(lang: Lang, template: &str, zxids: &[ZxidRange], znodes: &[String]) -> String {
+    let count: u64 = zxids.iter().map(|range| range.count()).sum();
+    let records = fill(template, &[("count", &number(count)), ("ranges", &ranges(lang, zxids))]);
+    if znodes.is_empty() {
+        return records;
+    }
+    let count = number(znodes.len());
+    records + &fill(AdviceWords::of(lang).mended_znodes, &[("count", &count), ("paths", &names(lang, znodes))])
 }
 
 pub(super) fn closed_acls(lang: Lang, znodes: &[String]) -> String {

@@ -18,14 +18,8 @@ pub(super) fn in_words(lang: Lang, steps: &[Instruction]) -> Vec<(String, Option
 fn sentence(lang: Lang, action: &Action) -> String {
     let words = ProcedureWords::of(lang);
     let sentence = match action {
-        Action::Ask => words.ask,
-        Action::CreateFolders => words.create_folders,
-        Action::SaveTree => words.save_tree,
         Action::BackUp => words.back_up,
         Action::Choose => words.choose,
-        Action::Stop => words.stop,
-        Action::Empty => words.empty,
-        Action::Start { .. } => words.start,
         Action::StopClients => words.stop_clients,
         Action::StopAll => words.stop_all,
         Action::WriteRepaired => words.write_repaired,

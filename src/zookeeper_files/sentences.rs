@@ -2,7 +2,7 @@
 
 use super::words::{DamageWords, HistoryWords};
 use paxos_playground_data::{Change, Damage, Fault, Finding, Kind, Limits, LogFile, NodeId, ReadError, Refusal};
-use paxos_playground_data::{Relation, Server, StepId, Unknown, ZxidRange};
+use paxos_playground_data::{Difference, Relation, Server, StepId, Unknown, Zxid, ZxidRange};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::with_thousands_separators;
@@ -165,6 +165,35 @@ pub fn relation(lang: Lang, server: &Server, main: &Server, relation: Relation) 
         Relation::NoLogs => words.no_logs,
     };
     fill(template, &[("name", &server.name), ("main", &main.name), ("zxid", &relation.zxid().unwrap_or_default())])
+}
+
+/// Like [`relation`], but does not call two servers the same if their trees differ.
+#[doc(hidden)]
+pub fn comparison(lang: Lang, server: &Server, main: &Server, difference: &Difference) -> String {
+    let is_unexplained = has_other_tree(difference) && tree_zxid(server) == tree_zxid(main);
+    if difference.relation == Relation::Same && is_unexplained {
+        return fill(HistoryWords::of(lang).same_logs, &[("name", &server.name), ("main", &main.name)]);
+    }
+    relation(lang, server, main, difference.relation)
+}
+
+/// Warns if the two trees that differ are from different moments.
+#[doc(hidden)]
+pub fn compared_moments(lang: Lang, server: &Server, main: &Server, difference: &Difference) -> Option<String> {
+    let [zxid, other] = [tree_zxid(server)?, tree_zxid(main)?];
+    if zxid == other || !has_other_tree(difference) {
+        return None;
+    }
+    let template = HistoryWords::of(lang).moments;
+    Some(fill(template, &[("name", &server.name), ("zxid", &zxid), ("main", &main.name), ("other", &other)]))
+}
+
+fn tree_zxid(server: &Server) -> Option<Zxid> {
+    server.steps.get(server.last_step()).map(|step| step.zxid)
+}
+
+fn has_other_tree(difference: &Difference) -> bool {
+    [&difference.lacks_paths, &difference.own_paths, &difference.other_data].iter().any(|paths| !paths.is_empty())
 }
 
 pub fn change(lang: Lang, change: Change, path: &str) -> String {

@@ -87,6 +87,9 @@ catalogue! {
         snapshot: "the tree comes from a snapshot" | "树来自快照",
         first_tree: "the tree of a new server" | "新服务器的初始树",
         same: "{name} has the same history as {main}." | "{name} 与 {main} 的历史相同。",
+        same_logs: "{name} has the same history as {main} in its logs, but another tree." | "{name} 与 {main} 日志中的历史相同，树却不同。",
+        moments: "This compares the tree of {name} at {zxid} with that of {main} at {other}, so the differences include what changed in between."
+            | "这里比较的是 {name} 在 {zxid} 的树和 {main} 在 {other} 的树，所以差异中也包含这两个时刻之间的修改。",
         behind: "{name} is behind {main}: its logs end before {zxid}." | "{name} 落后于 {main}：它的日志在 {zxid} 之前结束。",
         ahead: "{name} is ahead of {main}: only {name} has {zxid} and the later transactions." | "{name} 领先于 {main}：只有它的日志包含 {zxid} 及之后的事务。",
         differs: "The logs of {name} and {main} first differ at {zxid}." | "{name} 与 {main} 的日志从 {zxid} 开始不同。",
@@ -183,6 +186,9 @@ catalogue! {
             | "日志从 {zxid} 才开始。如果设置 snapshot.trust.empty，ZooKeeper 启动后会缺少此前所有事务创建的 znode。",
         only_files: "These are facts about the files. A server that is still running may hold newer data in its memory, and clients may have seen more."
             | "以上只是关于这些文件的事实。仍在运行的服务器的内存中可能有更新的数据，客户端也可能见过更多内容。",
+        passes: "These files need no repair. That says nothing about running servers, which may have no quorum, two leaders or different trees."
+            | "这些文件不需要修复。这并不说明运行中的服务器的状况：它们仍可能凑不齐法定人数、有两个领导者，或者树各不相同。",
+        borrowed: " Its tree starts from a snapshot of {donor}." | "它的树以 {donor} 的一个快照为起点。",
         loses: " It lacks {loss}" | "它缺少 {loss}",
         may_lose: " It may lack {loss}" | "它可能缺少 {loss}",
         uncertain: " The files do not show when the servers’ histories parted, so the changes of {ranges} may survive after all."
@@ -203,6 +209,8 @@ catalogue! {
             | "其中有一个 znode 很大，服务器和客户端的 jute.maxbuffer 须设为 {bytes}。",
         mended: " {count:One damaged record was|# damaged records were} mended by checksum alone, which is a guess: {ranges}."
             | "有 {count} 条损坏的记录仅凭校验和修补，这只是猜测：{ranges}。",
+        damaged: " It holds {count:1 transaction with its damage|# transactions with their damage}, because no file has {count:it|them} whole: {ranges}."
+            | "它含有 {count} 个已损坏的事务，因为任何文件中都没有完整的记录：{ranges}。",
         mended_znodes: " {count:This znode|These # znodes} may therefore be wrong: {paths}."
             | "因此这 {count} 个 znode 可能不正确：{paths}。",
         closed_acls: "No file holds the ACL of {count:1 znode, so it gets|# znodes, so they get} “world:anyone:”, which permits nothing: {paths}."
@@ -217,30 +225,21 @@ catalogue! {
     pub(super) struct ProcedureWords {
         how_to_run: "Follow the guide “Rescue a ZooKeeper”, which names the variables of the commands. Run paxos-playground in {folder}."
             | "请按照指南“Rescue a ZooKeeper”操作，命令中的变量也在其中说明。paxos-playground 在 {folder} 中运行。",
-        ask: "Ask each server whether it still serves. Stop none that shows a Mode before its tree is saved."
-            | "询问每台服务器是否仍在服务。显示 Mode 的服务器，在它的树保存好之前不要停止。",
-        create_folders: "On each server that serves, check that its folders exist and that its disks have room."
-            | "在每台仍在服务的服务器上，确认它的文件夹存在、磁盘还有空间。",
-        save_tree: "If a server serves, make it write its tree. Go on once each such server has two new snapshots."
-            | "如果有服务器仍在服务，让它把树写入磁盘。每台这样的服务器都有两个新快照之后再继续。",
         back_up: "Back up each server into a new folder, and copy the backups into the folder “servers”."
             | "把每台服务器备份到一个新文件夹，再把这些备份复制到文件夹“servers”中。",
-        choose: "Read the backups, and choose either the rejoin or the restore." | "读取这些备份，在重新加入和恢复之间选择一种。",
-        stop: "Rejoin: stop the damaged server, if a majority with the right tree serves without it."
-            | "重新加入：如果没有它也有多数服务器带着正确的树在服务，就停止损坏的服务器。",
-        empty: "Rejoin: set its files aside." | "重新加入：把它的文件移到一旁。",
-        start: "Rejoin: start it, and wait until srvr shows a Mode." | "重新加入：启动它，等到 srvr 显示 Mode。",
-        stop_clients: "Restore: stop the clients." | "恢复：停止客户端。",
-        stop_all: "Restore: stop every server." | "恢复：停止每一台服务器。",
+        choose: "Read the backups. A pass is only about the files." | "读取这些备份。检查通过只说明文件没有问题。",
+        stop_clients: "Restore: the clients must be stopped." | "恢复：客户端必须已经停止。",
+        stop_all: "Restore: every server must be stopped. A running one may hold the only whole copy in its memory, and stopping it loses that copy."
+            | "恢复：每一台服务器都必须已经停止。仍在运行的服务器，内存中可能有唯一完整的副本，停止它就会丢失这份副本。",
         write_repaired: "Restore: write the repaired folder, and read what it lacks." | "恢复：写出修复好的文件夹，并查看它缺少什么。",
         distribute: "Restore: copy the repaired folder to every server." | "恢复：把修复好的文件夹复制到每一台服务器上。",
         install: "Restore: on every server, set its files aside and put the repaired ones in place."
             | "恢复：在每一台服务器上，把原有文件移到一旁，换上修复好的文件。",
-        start_servers: "Restore: start all servers, and wait until srvr shows a Mode on each."
-            | "恢复：启动所有服务器，等到 srvr 在每一台上都显示 Mode。",
+        start_servers: "Restore: start all servers, and wait until each one serves."
+            | "恢复：启动所有服务器，等到每一台都开始服务。",
         restart_clients: "Restart every client." | "重启每一个客户端。",
-        go_back: "To go back, stop the servers that you changed, run this on each, and start them again."
-            | "如需回退，请停止改动过的服务器，在每一台上运行这条命令，然后重新启动它们。",
+        go_back: "To go back, run this on each server while all are stopped, and start them again."
+            | "如需回退，请在所有服务器都已停止时，在每一台上运行这条命令，然后重新启动它们。",
     }
 }
 

@@ -70,7 +70,6 @@ public final class Servers {
     return switch (words[0]) {
       case "members" -> members = Integer.parseInt(words[1]);
       case "alone" -> runAlone(new File(words[1]), Integer.parseInt(words[2]));
-      case "address" -> List.of(host, CLIENT_PORTS.get(Integer.parseInt(words[1]) - 1));
       case "load" -> load(new File(words[1]));
       case "start" -> RUNNING.add(new Member(new File(words[1])));
       case "write" -> write(RUNNING.get(0).id, words[1], Integer.parseInt(words[2]));

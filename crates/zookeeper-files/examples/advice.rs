@@ -153,7 +153,10 @@ impl Servers {
             files.iter_mut().filter(|(path, _)| path.contains("/snapshot.")).for_each(|(_, it)| harm::forget_acl(it));
         };
         match kind {
-            0 => ("the logs are deleted under servers that serve", Case { is_serving: true, ..Case::plain(whole) }),
+            0 => {
+                files.retain(|(path, _)| !path.contains("/log."));
+                ("all logs are lost", Case::plain(&files))
+            }
             1 => {
                 files.retain(|(path, _)| !path.contains("/snapshot."));
                 ("all snapshots are lost", Case::plain(&files))
@@ -254,7 +257,7 @@ impl Servers {
 }
 
 impl Cluster for Servers {
-    const HAS_PROGRAMS: bool = true;
+    const HAS_PROGRAM: bool = true;
 
     fn load(&mut self, folder: &Path) -> Option<Zxid> {
         self.ask(&format!("load\t{}", folder.display())).as_u64().map(Zxid)
@@ -267,10 +270,6 @@ impl Cluster for Servers {
     fn trees(&mut self) -> Option<Vec<Tree>> {
         let trees: Option<Vec<Tree>> = serde_json::from_value(self.ask("trees")).expect("trees");
         Some(trees?.into_iter().map(comparable).collect())
-    }
-
-    fn address(&mut self, server: &str) -> [String; 2] {
-        serde_json::from_value(self.ask(&format!("address\t{}", &server[1..]))).expect("a host and a port")
     }
 
     fn stop(&mut self) {

@@ -300,12 +300,13 @@ impl Server {
         TreeAt::new(&self.tree, self.versions_end(step))
     }
 
-    /// Returns the last step, unless that is a snapshot whose changes reach beyond the end of the logs and the tree
-    /// before it is known.
+    /// Returns the last step. If the logs end while a snapshot was being written, their last tree is exact and the
+    /// snapshot's is not, so this returns their last step.
     pub fn last_step(&self) -> StepId {
         let last = self.steps.len().saturating_sub(1);
-        let is_beyond = self.lost_end().is_some() && last > 0 && self.unknown_at(last - 1).is_none();
-        last - usize::from(is_beyond)
+        let Some(gap) = self.lost_end().filter(|_| last > 0) else { return last };
+        let reaches_gap = self.steps[last - 1].zxid.0.saturating_add(1) >= gap.0.0;
+        if reaches_gap && self.unknown_at(last - 1).is_none() { last - 1 } else { last }
     }
 
     /// Returns the transactions that the newest snapshot shows traces of, but that the logs lack.

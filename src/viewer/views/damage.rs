@@ -74,7 +74,7 @@ fn rescue(viewer: &Viewer, RescueView { warnings, repair, choices, .. }: &Rescue
                 <p>{outcome.clone()}</p>
                 <RepairButton topic={topic.clone()} label={fill(words.keep, &[("server", server)])} />
             }
-            {widgets::guide_link(words.read_the_guide, "rescue-an-ensemble")}
+            {widgets::guide_link(words.read_the_guide, "what-this-guide-does-not-cover")}
         </div>
     }
 }

@@ -67,6 +67,9 @@ fn difference(viewer: &Viewer, view: &DifferenceView) -> Html {
                     {widgets::more(viewer, ranges, None)}
                 </div>
             }
+            if let Some(moments) = &view.moments {
+                <p class="dim">{moments.clone()}</p>
+            }
             for (heading, owner, links) in view.paths.iter().filter(|(.., links)| links.total > 0) {
                 <details open={links.total <= 5}>
                     <summary>{format!("{heading} ({})", number(links.total))}</summary>

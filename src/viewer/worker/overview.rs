@@ -13,13 +13,17 @@ const MAX_FINDINGS: usize = 100;
 impl Worker {
     pub(super) fn overview(&self) -> Overview {
         let servers = self.ensemble.servers.iter().map(|server| self.server_view(server)).collect();
-        let notes = advice::unseen_members(self.lang, self.ensemble).into_iter();
+        let mut notes = advice::unseen_members(self.lang, self.ensemble);
+        notes.extend(advice::uneven_copies(self.lang, self.ensemble));
+        if self.ensemble.rescues().next().is_none() {
+            notes.push(advice::pass(self.lang).to_owned());
+        }
         Overview {
             servers,
             most_recent: self.ensemble.most_recent(),
             left_out: remarks::left_out(self.lang, self.ensemble),
             rescues: self.ensemble.rescues().enumerate().map(|(index, one)| self.rescue_view(index, one)).collect(),
-            notes: notes.chain(advice::uneven_copies(self.lang, self.ensemble)).collect(),
+            notes,
             folders: self.ensemble.servers.iter().enumerate().flat_map(folder_rows).collect(),
             answers: self.answers.clone(),
         }

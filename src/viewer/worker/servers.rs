@@ -77,7 +77,8 @@ impl Worker {
             (step < steps.len()).then(|| (owner, transaction_row(self.lang, &servers[owner], step)))
         });
         DifferenceView {
-            relation: sentences::relation(self.lang, &servers[other], &servers[main], difference.relation),
+            relation: sentences::comparison(self.lang, &servers[other], &servers[main], &difference),
+            moments: sentences::compared_moments(self.lang, &servers[other], &servers[main], &difference),
             first,
             ranges: vec![
                 ranges(words.transactions_only, other, &difference.own_transactions),

@@ -22,24 +22,17 @@ pub fn run(options: &[&str]) -> Result<()> {
     command("javac -Xlint:all,-classfile,-path -Werror tests/real-zookeeper/Servers.java")
         .args(["-cp", &classes, "-d", FOLDER])
         .run()?;
-    install_programs(&classes)?;
+    install_command_line()?;
     command("cargo run --quiet --example advice -p")
         .args([READER, "--", FOLDER, options.first().unwrap_or(&"120"), options.get(1).unwrap_or(&"1")])
         .args(["java", "-cp", &classes, &format!("-Dzookeeper.snapCount={SNAP_COUNT}")])
         .args(QUICK_JAVA.split_whitespace().chain(SETTINGS.split_whitespace()).chain(["Servers"]))
-        .env("SNAP_COUNT", SNAP_COUNT)
         .run()
 }
 
-/// The guide's commands call the command line and zkCli.
-fn install_programs(classes: &str) -> Result<()> {
+/// The guide's commands call it.
+fn install_command_line() -> Result<()> {
     files::empty_folder(Path::new(&format!("{FOLDER}/bin")))?;
     command("cargo build --quiet").run()?;
-    command("cp target/debug/paxos-playground").arg(format!("{FOLDER}/bin")).run()?;
-    let zkcli = format!("{FOLDER}/bin/zkCli.sh");
-    files::write(
-        &zkcli,
-        format!("#!/bin/sh\nexec java {QUICK_JAVA} -cp {classes} org.apache.zookeeper.ZooKeeperMain \"$@\"\n"),
-    )?;
-    command("chmod +x").arg(zkcli).run()
+    command("cp target/debug/paxos-playground").arg(format!("{FOLDER}/bin")).run()
 }

@@ -14,7 +14,7 @@ pub struct Instruction {
     pub on: Option<String>,
     /// Whether the step is for each server in `zoo.cfg`, including those whose files were not given.
     pub on_every_server: bool,
-    /// The alternative that the step belongs to. The operator follows either the rejoin or the restore.
+    /// [`Recipe::Restore`] for the steps from the stop of the clients to the start of the servers.
     pub recipe: Option<Recipe>,
 }
 
@@ -34,7 +34,7 @@ pub enum Action {
     BackUp,
     #[doc(hidden)] AwaitQuorum { server: String },
     #[doc(hidden)] AwaitRepair { server: String },
-    /// Set the damaged server's folders aside.
+    /// Not in the procedure.
     Empty,
     #[doc(hidden)] TakeOver { server: String },
     #[doc(hidden)] MoveAside { name: String },
@@ -48,7 +48,7 @@ pub enum Action {
     #[doc(hidden)] WriteEpoch { name: &'static str, epoch: u32 },
     #[doc(hidden)] RaiseMaxBuffer { bytes: usize },
     #[doc(hidden)] TrustEmpty,
-    /// Start the damaged server, and wait until it serves. `after` is always `None`.
+    /// Not in the procedure.
     Start { after: Option<String> },
     #[doc(hidden)] StartFirst,
     StopAll,
@@ -58,23 +58,23 @@ pub enum Action {
     /// Start all servers, in any order. `servers` is always empty.
     StartServers { servers: Vec<String> },
     #[doc(hidden)] StartUnseen,
-    /// Read the backups, and decide between the rejoin and the restore.
+    /// Read the backups, and decide whether to restore.
     Choose,
     #[doc(hidden)] Verify { node_count: u64 },
     #[doc(hidden)] VerifyBackup,
     /// Check the backup, and put its files back.
     Restore,
-    /// Stop the damaged server.
+    /// Not in the procedure.
     Stop,
     #[doc(hidden)] CheckLeader { not: Vec<String>, zxids: ZxidRange },
     #[doc(hidden)] Repair { epoch: u32 },
     /// Copy the repaired folder to the server's machine.
     Distribute,
-    /// Ask with `srvr` whether the server still serves.
+    /// Not in the procedure.
     Ask,
-    /// Make sure that a server that serves can write a snapshot.
+    /// Not in the procedure.
     CreateFolders,
-    /// Make the servers that serve write their trees to snapshots.
+    /// Not in the procedure.
     SaveTree,
     StopClients,
     /// Write the repaired folder.

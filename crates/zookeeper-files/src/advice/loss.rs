@@ -40,6 +40,20 @@ impl Loss {
         self.transactions == 0 && self.znodes.is_empty()
     }
 
+    /// Leaves out some unreadable transactions, and the znodes that they change.
+    pub(super) fn without(&self, unreadable: &[ZxidRange], changed: &[String]) -> Self {
+        let set = |ranges: &[ZxidRange]| ZxidSet::from_iter(ranges.iter().copied());
+        let rest = set(&self.zxids).without(&set(unreadable));
+        Self {
+            transactions: rest.count(),
+            zxids: rest.ranges().to_vec(),
+            unreadable: self.unreadable.saturating_sub(self.transactions - rest.count()),
+            discarded: self.discarded.min(rest.count()),
+            znodes: self.znodes.iter().filter(|path| !changed.contains(path)).cloned().collect(),
+            uncertain: set(&self.uncertain).shared(&rest).ranges().to_vec(),
+        }
+    }
+
     /// Orders losses. Znodes come first, because many transactions only open and close sessions.
     pub(super) fn size(&self) -> (u64, u64) {
         (self.znodes.len() as u64 + self.unreadable, self.transactions)

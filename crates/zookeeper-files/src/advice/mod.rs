@@ -61,7 +61,7 @@ pub struct Rescue {
     pub risk: Option<Risk>,
     /// It is `false` if the servers could start as they are, and the operator has asked for a repair all the same.
     pub is_needed: bool,
-    /// [`Recipe::Restore`] if there is an outcome. Only the running servers can show whether a rejoin would do.
+    /// [`Recipe::Restore`] if there is an outcome.
     pub recipe: Option<Recipe>,
     /// What the repaired folder holds. It is `None` if there are choices, or if the files hold no tree.
     pub outcome: Option<Outcome>,
@@ -84,7 +84,7 @@ pub struct Rescue {
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Recipe {
-    /// A damaged server starts empty, while the others go on serving.
+    /// Not in the procedure, which changes nothing while any server runs.
     Rejoin,
     /// All servers stop, and each one gets the same repaired folder.
     Restore,
@@ -104,6 +104,22 @@ pub struct Outcome {
     pub guesses: Vec<Guess>,
     /// The `jute.maxbuffer` that the tree needs, if the default is too low.
     pub max_buffer: Option<usize>,
+    /// The folder whose snapshot the tree starts from, unless that is the source.
+    #[doc(hidden)]
+    pub snapshot_of: Option<String>,
+}
+
+impl Outcome {
+    /// Returns the loss without the records that the folder holds with their damage.
+    #[doc(hidden)]
+    pub fn missing(&self) -> Loss {
+        for guess in &self.guesses {
+            if let Guess::Damaged { zxids, znodes } = guess {
+                return self.loss.without(zxids, znodes);
+            }
+        }
+        self.loss.clone()
+    }
 }
 
 /// Why a tree may lack more than its loss says.

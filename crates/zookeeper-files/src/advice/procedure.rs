@@ -1,24 +1,18 @@
 //! The procedure of `docs/guides/rescue.md`, for programs that read `steps` and `way_back`. A test compares the two.
 //!
 //! It is the same for all files, because files do not show what running servers and their clients hold. None of its
-//! commands deletes or overwrites a file.
+//! commands deletes or overwrites a file, and only the backup runs on a server that may be running.
 
 use super::{Action, Instruction, Recipe};
 
-/// The server does not read a line feed. It then resets the connection, which can cost the answer.
-const ASK: &str = r#"printf srvr | nc "$HOST" "$PORT""#;
-
-const CREATE_FOLDERS: &str = r#"(cd "${DATA:?}" && mkdir -p version-2) && (cd "${LOGS:?}" && mkdir -p version-2)"#;
-
-/// ZooKeeper logs even a failed request, and writes a snapshot after at most `snapCount` of them. The first snapshot
-/// may still depend on the end of a lost log, so this causes two.
-const SAVE_TREE: &str = r#"yes 'delete /no/such/znode' | head -n $((2 * ${SNAP_COUNT:-100000} + 10)) |
-  zkCli.sh -server "$HOST:$PORT" 2>&1 | grep -c 'does not exist'"#;
-
-/// The first `mkdir` fails rather than let an older backup be overwritten.
-const BACK_UP: &str = r#"mkdir "${BACKUP:?}" "$BACKUP/data" "$BACKUP/datalog" &&
-(cd "${DATA:?}" && mkdir -p version-2 && cp -RLp version-2* $(ls myid 2>/dev/null) "$BACKUP/data") &&
-{ [ "${LOGS:?}" -ef "$DATA" ] || (cd "$LOGS" && mkdir -p version-2 && cp -RLp version-2* "$BACKUP/datalog"); } &&
+/// It writes nothing to the server's folders. The first `mkdir` fails rather than let an older backup be overwritten.
+const BACK_UP: &str = r#"copy() (
+  cd "$1" && for name in version-2* myid; do
+    { [ ! -e "$name" ] && [ ! -L "$name" ]; } || cp -RLp "$name" "$2" || exit
+  done && mkdir -p "$2/version-2"
+)
+mkdir "${BACKUP:?}" "$BACKUP/data" "$BACKUP/datalog" && copy "${DATA:?}" "$BACKUP/data" &&
+{ [ "${LOGS:?}" -ef "$DATA" ] || copy "$LOGS" "$BACKUP/datalog"; } &&
 (cd "$BACKUP" && find data datalog -type f -exec cksum {} + | LC_ALL=C sort > checksums)"#;
 
 const READ: &str = "paxos-playground data servers --check";
@@ -55,15 +49,7 @@ fn everywhere(step: impl Into<Instruction>) -> Instruction {
 }
 
 pub(super) fn steps() -> Vec<Instruction> {
-    let opening = [
-        everywhere(step(Action::Ask, ASK)),
-        everywhere(step(Action::CreateFolders, CREATE_FOLDERS)),
-        step(Action::SaveTree, SAVE_TREE),
-        everywhere(step(Action::BackUp, BACK_UP)),
-        step(Action::Choose, READ),
-    ];
-    let rejoin =
-        [Action::Stop.into(), step_with_set_aside(Action::Empty, "set_aside"), Action::Start { after: None }.into()];
+    let reading = [everywhere(step(Action::BackUp, BACK_UP)), step(Action::Choose, READ)];
     let restore = [
         Action::StopClients.into(),
         everywhere(Action::StopAll),
@@ -73,12 +59,8 @@ pub(super) fn steps() -> Vec<Instruction> {
         everywhere(step_with_set_aside(Action::Install, INSTALL)),
         everywhere(Action::StartServers { servers: Vec::new() }),
     ];
-    let within = |recipe| move |step| Instruction { recipe: Some(recipe), ..step };
-    (opening.into_iter())
-        .chain(rejoin.map(within(Recipe::Rejoin)))
-        .chain(restore.map(within(Recipe::Restore)))
-        .chain([Action::RestartClients.into()])
-        .collect()
+    let restore = restore.map(|step| Instruction { recipe: Some(Recipe::Restore), ..step });
+    reading.into_iter().chain(restore).chain([Action::RestartClients.into()]).collect()
 }
 
 pub(super) fn way_back() -> Vec<Instruction> {

@@ -55,8 +55,16 @@ impl Source {
         // Clients can read a znode only if it fits into the buffer once.
         let max_buffer = (longest > MAX_DEFAULT_ENTRY_BYTES).then(|| (longest + 1024).next_multiple_of(1 << 20));
         let guesses = guesses(&state, history, step, &tree);
-        let source = own.name.clone();
-        let outcome = Outcome { source, zxid: state.zxid, znodes: size.nodes, loss, doubt, guesses, max_buffer };
+        let outcome = Outcome {
+            source: own.name.clone(),
+            zxid: state.zxid,
+            znodes: size.nodes,
+            loss,
+            doubt,
+            guesses,
+            max_buffer,
+            snapshot_of: state.donor(group).map(|donor| group.servers[donor].name.clone()),
+        };
         Ok(Self { state, outcome, lacks, repaired: repaired.map(Arc::new) })
     }
 
@@ -148,7 +156,17 @@ pub(super) fn own_source(
     reader: &mut Reader<'_>,
 ) -> Result<Option<Source>, ReadError> {
     let states = states(group, &[owner], (as_is, false), reader)?;
-    best_for(group, &[owner], states.iter().collect(), reader)
+    let Some(best) = best_for(group, &[owner], states.iter().collect(), reader)? else { return Ok(None) };
+    if best.lack_of(owner).znodes.is_empty() {
+        return Ok(Some(best));
+    }
+    // The operator has asked for this folder's znodes, even if the digests contradict the only tree that has them.
+    let contradicted = best_for(group, &[owner], states.iter().filter(|state| state.is_wrong).collect(), reader)?;
+    let has_all = |source: &Source| {
+        let lack = source.lack_of(owner);
+        lack.znodes.is_empty() && lack.zxids.count() <= best.lack_of(owner).zxids.count()
+    };
+    Ok(Some(contradicted.filter(has_all).unwrap_or(best)))
 }
 
 /// Returns the sound state that lacks least of some folders. The history of the latest leader comes first.

@@ -95,6 +95,19 @@ impl State {
         self.salvaged().filter_map(|(_, cure)| cure).filter(move |cure| cure.is_guess && cure.zxid > base)
     }
 
+    /// Returns the records that take effect with their damage.
+    pub fn damaged_records(&self) -> impl Iterator<Item = Zxid> {
+        let applied = ZxidRange(Zxid(self.base().0.saturating_add(1)), self.zxid);
+        self.salvaged().filter(move |(zxid, cure)| cure.is_none() && applied.contains(*zxid)).map(|(zxid, _)| zxid)
+    }
+
+    /// Returns the other folder whose snapshot the state starts from, if it does.
+    pub fn donor(&self, group: &Group<'_>) -> Option<usize> {
+        let member = self.snapshot()?.member;
+        let has_it = |folder: &usize| group.servers[*folder].disk.snapshots.iter().any(|it| it.member == member);
+        self.lineage.iter().copied().find(has_it).filter(|folder| *folder != self.owner())
+    }
+
     /// Returns the records whose ACLs prove nothing: those that stay damaged, and guesses that the snapshot supersedes.
     pub fn unreliable_records(&self) -> impl Iterator<Item = Zxid> {
         let base = self.base();

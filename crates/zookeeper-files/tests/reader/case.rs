@@ -16,8 +16,6 @@ pub struct Case {
     pub must_ask: bool,
     /// The server that the operator insists on repairing from.
     pub keep: Option<String>,
-    /// Whether the servers go on serving while their logs are deleted. That needs real servers.
-    pub is_serving: bool,
 }
 
 fn renamed(files: &Files, rename: impl Fn(&str) -> String) -> Files {
@@ -50,7 +48,6 @@ impl Case {
             members,
             must_ask: false,
             keep: None,
-            is_serving: false,
         }
     }
 

@@ -14,16 +14,14 @@ use std::process::Command;
 
 /// Real servers, or a stand-in for them.
 pub trait Cluster {
-    /// Whether `paxos-playground` and `zkCli.sh` are in PATH.
-    const HAS_PROGRAMS: bool;
+    /// Whether `paxos-playground` is in PATH.
+    const HAS_PROGRAM: bool;
 
     /// Returns the zxid at which a server's folder loads.
     fn load(&mut self, folder: &Path) -> Option<Zxid>;
     fn start(&mut self, folder: &Path);
     /// Waits until all started servers serve, and returns each one's tree.
     fn trees(&mut self) -> Option<Vec<Tree>>;
-    /// Returns the host and the port at which a server takes clients.
-    fn address(&mut self, server: &str) -> [String; 2];
     fn stop(&mut self);
 }
 
@@ -55,6 +53,12 @@ pub fn read(root: &Path) -> Files {
     }
     files.sort();
     files
+}
+
+/// Lists all files and folders below `root`.
+fn entries(root: &Path) -> BTreeSet<PathBuf> {
+    let own = fs::read_dir(root).into_iter().flatten().flatten().map(|entry| entry.path());
+    own.flat_map(|path| entries(&path).into_iter().chain([path])).collect()
 }
 
 pub fn files_of(files: &Files, server: &str) -> Files {
@@ -93,7 +97,7 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
         cluster: &'a mut C,
     ) -> Result<Vec<&'a str>, String> {
         let mut rehearsal = Self { truth, case, scratch, cluster, labels: BTreeSet::new() };
-        let result = if case.is_serving { rehearsal.restore_serving() } else { rehearsal.answer_and_follow() };
+        let result = rehearsal.answer_and_follow();
         rehearsal.cluster.stop();
         result.map(|()| rehearsal.labels.into_iter().collect())
     }
@@ -127,7 +131,7 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
             self.labels.insert(if restore.loses_nothing() { "restored without loss" } else { "restored with a loss" });
             self.restore_stopped(restore, opened, &options)?;
         }
-        if *opened == case.real { self.rejoin(rescue, &ensemble) } else { Ok(()) }
+        Ok(())
     }
 
     fn root(&self) -> PathBuf {
@@ -194,7 +198,11 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
     fn restore_stopped(&mut self, rescue: &Rescue, opened: &Files, options: &Options) -> Result<(), String> {
         let outcome = rescue.outcome.as_ref().ok_or("no outcome")?;
         self.lay_out();
+        let before = entries(&self.root());
         self.run_step(rescue, &Action::BackUp, &self.case.names)?;
+        if entries(&self.root()) != before {
+            return Err("the backup has changed a server's folder".to_owned());
+        }
         self.check_backups(&self.case.real)?;
         let tree = self.restore(rescue, opened, options)?;
         if tree.len() as u64 != outcome.znodes {
@@ -205,39 +213,10 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
         self.go_back(rescue)
     }
 
-    /// Deletes the logs of servers that go on serving. Their tree must survive the restore.
-    fn restore_serving(&mut self) -> Result<(), String> {
-        self.lay_out();
-        self.start_in_worst_order()?;
-        let served = self.same_tree_everywhere()?;
-        for (path, _) in read(&self.root()).iter().filter(|(path, _)| path.contains("/log.")) {
-            fs::remove_file(self.root().join(path)).map_err(|error| error.to_string())?;
-        }
-        let mut options = Options::default();
-        options.restores = true;
-        let damaged = open(&read(&self.root()), &options);
-        let procedure = only_rescue(&damaged)?.ok_or("no procedure")?;
-        self.save_trees(procedure, &self.case.names)?;
-        self.cluster.stop();
-        self.run_step(procedure, &Action::BackUp, &self.case.names)?;
-        let backups = read(&self.home()).into_iter();
-        let backups =
-            backups.filter_map(|(path, bytes)| Some((path.strip_prefix("backup-")?.to_owned(), bytes))).collect();
-        let saved = open(&backups, &options);
-        let tree = self.restore(only_rescue(&saved)?.ok_or("no rescue")?, &backups, &options)?;
-        self.labels.insert("restored from the trees of servers that were serving");
-        if tree == served { Ok(()) } else { Err("the served tree is lost".to_owned()) }
-    }
-
-    fn save_trees(&mut self, rescue: &Rescue, serving: &[String]) -> Result<(), String> {
-        self.run_step(rescue, &Action::CreateFolders, serving)?;
-        if C::HAS_PROGRAMS { self.run_step(rescue, &Action::SaveTree, &serving[..1]) } else { Ok(()) }
-    }
-
     /// Gives the repaired folder to the stopped servers, and returns the tree that they then serve.
     fn restore(&mut self, rescue: &Rescue, opened: &Files, options: &Options) -> Result<Tree, String> {
         let before = read(&self.root());
-        if C::HAS_PROGRAMS {
+        if C::HAS_PROGRAM {
             write(&self.home().join("servers"), opened);
             let members = options.members.iter().map(|folders| format!(" --member '{}'", folders.join(",")));
             let source = &rescue.outcome.as_ref().ok_or("no outcome")?.source;
@@ -252,40 +231,6 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
         let tree = self.same_tree_everywhere();
         self.cluster.stop();
         tree
-    }
-
-    /// If a majority with equal, sound files can serve, the other servers rejoin it, and must get its tree.
-    fn rejoin(&mut self, rescue: &Rescue, ensemble: &Ensemble) -> Result<(), String> {
-        let end = |server: &Server| {
-            let is_sound = server.findings().is_empty() && server.remarks().is_empty() && !server.is_backup();
-            let epochs = files_of(&self.case.real, server_of(&server.name));
-            let epochs = Files::from_iter(epochs.into_iter().filter(|(path, _)| path.ends_with("Epoch")));
-            server.start().ok().filter(|_| is_sound).map(|start| (start.zxid, epochs))
-        };
-        let newest = ensemble.servers.iter().filter_map(end).max();
-        let sound = ensemble.servers.iter().filter(|server| newest.is_some() && end(server) == newest);
-        let sound = Vec::from_iter(sound.map(|server| server_of(&server.name).to_owned()));
-        let damaged = Vec::from_iter(self.case.names.iter().filter(|name| !sound.contains(name)).cloned());
-        let voters = (self.case.names.len() - 1) | 1;
-        let serving = self.case.names[..voters].iter().filter(|name| sound.contains(name)).count();
-        if damaged.is_empty() || 2 * serving <= voters || rescue.unseen.count > 0 {
-            return Ok(());
-        }
-        self.labels.insert("rejoined while the others were serving");
-        self.lay_out();
-        sound.iter().for_each(|server| self.cluster.start(&self.scratch.join("servers").join(server)));
-        let served = self.same_tree_everywhere()?;
-        self.save_trees(rescue, &sound)?;
-        self.run_step(rescue, &Action::BackUp, &self.case.names)?;
-        for server in damaged.chunks(1) {
-            self.run_step(rescue, &Action::Empty, server)?;
-            self.check_nothing_is_gone(&self.case.real, server)?;
-            self.cluster.start(&self.root().join(&server[0]));
-            if self.same_tree_everywhere()? != served {
-                return Err("the rejoin has changed the tree".to_owned());
-            }
-        }
-        Ok(())
     }
 
     fn backup(&self, server: &str) -> PathBuf {
@@ -317,7 +262,7 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
     }
 
     /// The way back must refuse a backup that has changed, and restore one that has not.
-    fn go_back(&mut self, rescue: &Rescue) -> Result<(), String> {
+    fn go_back(&self, rescue: &Rescue) -> Result<(), String> {
         let (names, restored) = (&self.case.names, read(&self.root()));
         let intruder = self.backup(&names[0]).join("data/intruder");
         fs::write(&intruder, "").map_err(|error| error.to_string())?;
@@ -333,14 +278,11 @@ impl<'a, C: Cluster> Rehearsal<'a, C> {
     }
 
     /// A server's commands get only the variables that the guide names, and run outside its folders.
-    fn run_step(&mut self, rescue: &Rescue, action: &Action, servers: &[String]) -> Result<(), String> {
+    fn run_step(&self, rescue: &Rescue, action: &Action, servers: &[String]) -> Result<(), String> {
         servers.iter().try_for_each(|server| {
             let data = self.root().join(server);
             let logs = Some(data.join("datalog")).filter(|logs| logs.exists()).unwrap_or(data.clone());
-            let [host, port] = self.cluster.address(server).map(OsString::from);
             let variables = [
-                ("HOST", host),
-                ("PORT", port),
                 ("DATA", data.into()),
                 ("LOGS", logs.into()),
                 ("BACKUP", self.backup(server).into()),

@@ -37,7 +37,7 @@ fn load(folder: &Path) -> Option<Started> {
 }
 
 impl Cluster for StandIn {
-    const HAS_PROGRAMS: bool = false;
+    const HAS_PROGRAM: bool = false;
 
     fn load(&mut self, folder: &Path) -> Option<Zxid> {
         load(folder).map(|(_, zxid, ..)| zxid)
@@ -51,10 +51,6 @@ impl Cluster for StandIn {
         let started = self.started.iter().cloned().collect::<Option<Vec<_>>>()?;
         let (_, last, _, best) = self.leader.get_or_insert(started.iter().max()?.clone());
         Some(started.into_iter().map(|(_, zxid, _, own)| if zxid == *last { own } else { best.clone() }).collect())
-    }
-
-    fn address(&mut self, _server: &str) -> [String; 2] {
-        Default::default()
     }
 
     fn stop(&mut self) {
@@ -119,11 +115,11 @@ fn following_the_procedure_gives_what_the_reader_announces() {
         labels.extend(follow(&format!("remedy-{seed}"), &truth, &Case::plain(&damaged)));
     }
     let count = |start: &str| labels.iter().filter(|label| label.starts_with(start)).count();
-    assert!(count("restored") > 12 && count("rejoined") > 1, "{labels:?}");
+    assert!(count("restored") > 12, "{labels:?}");
 }
 
 #[test]
-fn the_files_never_settle_that_a_rejoin_is_safe() {
+fn one_damaged_server_gets_the_same_restore_as_several() {
     let mut files = three_servers();
     garble(&mut files, "s2/version-2/log.100000017", RECORD + 50, &[3, 7]);
     let server = &ensemble(&files).servers[1];

@@ -40,6 +40,7 @@ JSON:
 
 Exit status:
   0  the files were read, whatever damage they have
+     with --check: the files pass, which does not show that the ensemble is healthy
   1  with --check: starting the servers as they are could lose data, one would not start, the
      folders contradict each other, or a file or an archive could not be read whole
      with --repair: a doubt or a choice is open, or nothing can be saved; no folder is written
@@ -166,6 +167,7 @@ fn check(ensemble: &Ensemble, unread: &[(String, String)]) -> CliOutcome {
     let problems: Vec<String> = refusing.chain(doubts).chain(risks).chain(unread).collect();
     problems.iter().for_each(|problem| output::print_problems(&printable(problem)));
     if problems.is_empty() {
+        output::print_note(None, advice::pass(Lang::En));
         return CliOutcome::Success;
     }
     output::print_problems(rescue::SEE_THE_GUIDE);

@@ -83,7 +83,8 @@ fn difference(server: &Server, main: &Server) -> Section {
     ];
     let lines = lists.into_iter().filter(|(_, items)| !items.is_empty());
     let lines = lines.map(|(label, items)| format!("{label}: {}", items.join(", ")));
-    (sentences::relation(En, server, main, difference.relation), lines.collect())
+    let moments = sentences::compared_moments(En, server, main, &difference);
+    (sentences::comparison(En, server, main, &difference), lines.chain(moments).collect())
 }
 
 fn space(server: &Server) -> Section {
