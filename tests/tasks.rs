@@ -16,7 +16,8 @@ use paxos_protocols::script::{Reason, ScriptNode, call};
 use paxos_session::why::Chains;
 
 /// One script for each theme of the search, and for each kind of progress.
-const QUICK: [&str; 7] = [
+const QUICK: [&str; 8] = [
+    "retry-by-text.js",
     "raft-figure-8.js",
     "raft-stale-vote.js",
     "raft-match-not-reset.js",
@@ -29,7 +30,7 @@ const QUICK: [&str; 7] = [
 /// These throw as they read a broken snapshot, or an entry that a lost one covered.
 const THROWING: [&str; 2] = ["cedar-repeated-chunk.js", "maple-install-not-dirty.js"];
 /// The number of bugs that *Test* must find with its usual seed.
-const FOUND: usize = 149;
+const FOUND: usize = 150;
 
 /// Every server keeps a store of its own.
 const UNREPLICATED: &str = "function onRequest(node, text, request) {
@@ -110,9 +111,9 @@ fn shows_faulty_handler(name: &str, failure: &Scenario) -> bool {
 }
 
 #[test]
-#[ignore = "tests three scripts with ten seeds: ./dev test long"]
-fn long_the_bugs_in_snapshots_fail_with_nine_of_ten_seeds() {
-    for name in ["snap-20-empty-snapshot.js", "snap-mismatch-clears-vote.js", "snap-two-saves.js"] {
+#[ignore = "tests four scripts with ten seeds: ./dev test long"]
+fn long_the_bugs_in_snapshots_and_retries_fail_with_nine_of_ten_seeds() {
+    for name in ["snap-20-empty-snapshot.js", "snap-mismatch-clears-vote.js", "snap-two-saves.js", "retry-by-text.js"] {
         let scenario = scenario("store", &code(name));
         let found = (1..=10).filter(|seed| tested(&scenario, *seed, TEST_WORK).is_some()).count();
         assert!(found >= 9, "{name}: {found}");
@@ -131,11 +132,11 @@ fn a_long_run_reaches_a_threshold_and_shrinks_to_it() {
 fn an_explanation_names_the_crash_and_the_vote_and_mended_code_replays_the_run() {
     for (name, sentence, source) in [
         ("snap-two-saves.js", "before it saves “snapshot”", "node.save({ snapshot });"),
-        ("snap-mismatch-clears-vote.js", "gives up its vote", "function onMessage(node, from, msg) {"),
+        ("snap-mismatch-clears-vote.js", "gives up its vote", "answer(\"AppendReply\", { ok: false"),
     ] {
         let finding = tested(&scenario("store", &code(name)), TEST_SEED, TEST_WORK).expect(name);
         let misstep = Misstep::of(&finding.scenario).expect(name);
-        assert!(misstep.words.en.contains(sentence) && misstep.source.as_deref() == Some(source), "{misstep:?}");
+        assert!(misstep.words.en.contains(sentence) && misstep.source.as_ref().is_some_and(|it| it.starts_with(source)), "{misstep:?}");
         let replay = |script: &str| {
             let file = file(script, code(script));
             run_cli_with(&["run", "-", "--code", &file], format(&finding.scenario).as_bytes())

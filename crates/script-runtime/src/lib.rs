@@ -17,7 +17,8 @@
 //! A released script without a task must keep running. So there a guess about a slip is only a warning, and `meter.js`
 //! allows more work within a step.
 //!
-//! An answer has one line for each effect, in order. Each starts with a keyword and a source line, or 0:
+//! An answer has one line for each effect, in order. Each starts with a keyword and a source line, or 0. For an
+//! effect in a short helper with several callers, that is the caller's line:
 //!
 //! | keyword | further fields |
 //! | --- | --- |

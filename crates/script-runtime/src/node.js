@@ -42,6 +42,9 @@
   const WORD = matcher(/^(?!.*--)[A-Za-z0-9][\w-]{0,39}$/);
   const CLIENT = matcher(/^c[1-9]\d?$/);
   const PLACE = matcher(/\bcode:(\d+):(\d+)/);
+  const FRAME = matcher(/\bat (.+) \(code:(\d+):/);
+  const INDENT = matcher(/^\s*/);
+  const HELPER_LINES = 4;
   const IN_SCRIPT = matcher(/^.*\bcode:/);
   const OPENING = "(function () { ";
 
@@ -86,6 +89,37 @@
     const [, line = "0", column = "0"] = PLACE.exec(typeof stack === "string" ? stack : "") ?? [];
     const text = split(code, "\n")[+line - 1];
     return `${line}\t${text ? columnAsWritten(text, +column) : column}`;
+  }
+
+  /**
+   * Whether the function that runs at this line is short and has several callers.
+   * @param {string} name @param {number} line
+   */
+  function isSharedHelper(name, line) {
+    const lines = split(source, "\n");
+    const indent = (/** @type {number} */ index) => INDENT.exec(lines[index] ?? "")?.[0].length ?? 0;
+    let first = line - 1;
+    while (split(lines[first] ?? "", name).length === 1) if (--first < line - HELPER_LINES) return false;
+    let last = line - 1;
+    while (indent(last) > indent(first)) last++;
+    const callers = split(source, `${name}(`).length - split(lines[first] ?? "", `${name}(`).length;
+    return last - first <= HELPER_LINES && callers > 1;
+  }
+
+  /** Returns the line to quote for an effect. A helper's would be the same for all. @param {string} stack */
+  function quotedLine(stack) {
+    let line = 0;
+    let inHelper = 0;
+    for (const frame of split(stack, "\n")) {
+      const [, name, place] = FRAME.exec(frame) ?? [];
+      if (!name || !place) continue;
+      line ||= +place;
+      if (name === "<anonymous>") continue;
+      if (!isSharedHelper(name, +place)) break;
+      inHelper = line;
+      line = 0;
+    }
+    return line || inHelper;
   }
 
   /** @param {string} place @param {string} cause @param {string} detail */
@@ -133,7 +167,7 @@
   /** @param {string} keyword @param {string} fields */
   function emit(keyword, fields) {
     if (++count > MAX_EFFECTS) refuse("too-many-effects", "");
-    effects += `${keyword}\t${isTraced ? PLACE.exec(`${new Error().stack}`)?.[1] ?? 0 : 0}\t${fields}\n`;
+    effects += `${keyword}\t${isTraced ? quotedLine(`${new Error().stack}`) : 0}\t${fields}\n`;
   }
 
   /**

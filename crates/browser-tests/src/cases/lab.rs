@@ -53,7 +53,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     page.click("button", "Guess, then check…").await?;
     page.gone("dialog", LAB).await?;
     page.find("dialog", CHECK).await?;
-    page.click("radio", "It can go wrong").await?;
+    page.click("radio", "Yes, it can").await?;
     page.click("button", "Start the check").await?;
     page.says("“Agreement” can be broken. The shortest way takes").await?;
     page.says("You guessed right.").await?;
@@ -90,7 +90,7 @@ async fn a_mistake_presets_bounds_that_expose_it(fixture: Fixture) -> Result<()>
         page.click("button", "Guess, then check…").await?;
         page.find("dialog", CHECK).await?;
         page.says(if with_rival { "Each of these is proposed once" } else { "The example has 3 servers." }).await?;
-        page.click("radio", "It holds").await?;
+        page.click("radio", "No, it can’t").await?;
         page.click("button", "Start the check").await?;
         page.says("“Agreement” can be broken. The shortest way takes 11 steps.").await?;
         page.fill("textbox", "Ballots per server", "1").await?;

@@ -74,6 +74,7 @@ catalogue! {
         explain: "Show why" | "查看原因",
         watch: "Watch it" | "看看经过",
         found_tidied_run: "Test found this run. {why} Messages that never arrive leave the picture." | "这是“测试”找到的运行。{why}始终没有送达的消息会从图中消失。",
+        earlier_run: "Test found this run with an earlier version of the code. Test again to see whether the code still fails." | "这是“测试”针对之前的代码找到的运行。再测试一次，看看代码是否仍会出错。",
         found_run: "Test found this run. {why}" | "这是“测试”找到的运行。{why}",
     }
 }

@@ -10,9 +10,9 @@ use crate::page::state::{AppState, PageEffect, Timer};
 use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::testing::LevelWords;
+use paxos_presentation::i18n::testing::{LevelWords, TestWords};
 use paxos_session::Session;
-use paxos_session::scenario::{Bilingual, Scenario, code_section, format, gallery_of, parse, with_code};
+use paxos_session::scenario::{Bilingual, Scenario, Statement, code_section, format, gallery_of, parse, with_code};
 
 impl Editor {
     pub fn code(&self) -> &str {
@@ -31,6 +31,16 @@ fn sample_run(mut level: Scenario) -> Scenario {
     let [en, zh] = Lang::ALL.map(|lang| Some(LevelWords::of(lang).sample.to_owned()));
     level.about = Bilingual { en, zh };
     level
+}
+
+/// If *Test* has found this run, returns its text without what it says about the tested code.
+fn without_verdict(run: &Scenario) -> Option<String> {
+    let (opening, _) = TestWords::of(Lang::En).found_run.split_once('{')?;
+    let mut run = run.about.en.as_ref()?.starts_with(opening).then(|| run.clone())?;
+    let [en, zh] = Lang::ALL.map(|lang| Some(TestWords::of(lang).earlier_run.to_owned()));
+    run.about = Bilingual { en, zh };
+    run.body.retain(|line| !matches!(line.what, Statement::Caption(_) | Statement::Expect(_)));
+    Some(format(&run))
 }
 
 impl AppState {
@@ -56,7 +66,9 @@ impl AppState {
 
     pub(super) fn type_code(&mut self, code: &str) {
         let Some(editor) = &self.page.editor else { return };
-        self.update_editor(EditorAction::Typed(with_code(&editor.text, code)));
+        let is_changed = code.trim_end() != editor.code().trim_end();
+        let head = is_changed.then(|| without_verdict(&editor.authored.scenario)).flatten();
+        self.update_editor(EditorAction::Typed(with_code(head.as_deref().unwrap_or(&editor.text), code)));
     }
 
     fn fresh_level(&self) -> Option<Scenario> {

@@ -207,3 +207,17 @@ fn a_failing_run_plays_within_its_level() {
     tab.go("#course/two-answers");
     assert!(tab.page().editor.is_none() && tab.page().screen != Screen::Playground);
 }
+
+#[test]
+fn a_failing_run_stops_describing_code_that_has_changed() {
+    let mut tab = Tab::open(&course_screen(LEVEL).href());
+    let about = "about \"Test found this run. n1 never decides.\"";
+    let failing = format!(
+        "paxos 1\n{about}\nprotocol script\npropose n1 \"a\"\ncaption \"n1 has not decided.\"\ncode\nfunction onRequest() {{}}"
+    );
+    tab.send(EditorAction::ShowFailure(Some(Box::new(parse(&failing).expect("a scenario")))));
+    tab.type_code(DECIDES);
+    let run = tab.state.session().scenario().clone();
+    assert!(run.about.en.as_ref().is_some_and(|about| about.contains("an earlier version")), "{:?}", run.about);
+    assert_eq!((run.body.len(), tab.played_code()), (1, DECIDES));
+}

@@ -91,6 +91,7 @@ catalogue! {
     pub(crate) struct MisstepWords {
         decides_first: "{node} decides {value}, the first of the two decisions." | "{node} 决定了{value}，这是两个冲突的决定中的第一个。",
         decides_early: "{node} decides {value} in slot {slot}, although no majority of the logs has it there." | "{node} 在槽位 {slot} 决定了{value}，但在该槽位存有它的日志还不到多数。",
+        acts_on_too_few: "{node} goes ahead with {type} from {count} of {all} servers, counting itself. That is no majority." | "算上自己，{node} 只得到 {all} 台服务器中 {count} 台的{type}就继续了，这还不到多数。",
         decides_old: "{node} leads term {term} and decides {value} from term {old}, before a majority stores any entry of term {term}." | "{node} 领导任期 {term}，在多数派存有该任期的条目之前，就决定了任期 {old} 的{value}。",
         mismatch: "{node} now has the same entry as {other} in slot {later}, although their logs differ in slot {slot}." | "{node} 在槽位 {later} 存下了与 {other} 相同的条目，可两者的日志在槽位 {slot} 并不相同。",
         removes: "{node} removes {value} from slot {slot} of its log, an entry that {decider} {is_past:has decided|goes on to decide}." | "{node} 从日志的槽位 {slot} 删掉了{value}，而 {decider} {is_past:已经|随后}决定了这个条目。",
@@ -128,6 +129,7 @@ catalogue! {
         label_restarts: "{node} restarts" | "{node} 重启",
         label_takes_office: "{node} leads" | "{node} 成为领导者",
         label_silent: "{node} sends nothing" | "{node} 没有发出消息",
+        label_too_few: "{node} has {count} of {all}" | "{node} 只有 {count}/{all}",
         label_decides: "{node} decides {value}" | "{node} 决定{value}",
         label_leads: "{node} leads term {term}" | "{node} 领导任期 {term}",
         label_mismatch: "the logs differ" | "日志不一致",

@@ -89,15 +89,16 @@ impl<P: Liveness> AnyBatch for Batch<P> {
 impl<P: Liveness> Batch<P> {
     pub fn new(scenario: &Scenario, seed: u64, index: u32, is_overtime: bool) -> Self {
         let (mut cluster, mut dice) = (CachedCluster::new(scenario), Dice::new(seed));
-        let plan = |method, work| BatchPlan { method, work, stream: index.into() };
+        let plan = |method, work| BatchPlan { method, work, stream: index.into(), repeats_values: false };
         // A single decision has few states, so one large cache serves it best.
-        let BatchPlan { method, work: budget, stream } = match cluster.task() {
+        let BatchPlan { method, work: budget, stream, repeats_values } = match cluster.task() {
             Some(task) if task.keeps_log() => BatchPlan::new(index, task == CodeTask::Store),
             _ if is_overtime => plan(Method::BareMajorities, SINGLE_OUTCOME_WORK / 5),
             None => plan(Method::BareMajorities, SINGLE_OUTCOME_WORK),
             Some(_) if index == 0 => plan(Method::BareMajorities, SINGLE_OUTCOME_WORK / 20 * 19),
             Some(_) => plan(Method::Partitions, SINGLE_OUTCOME_WORK / 500),
         };
+        cluster.repeats_values = repeats_values;
         if stream > 0 {
             dice = Dice::new(Dice::new(dice.bits() ^ stream).bits());
             cluster.shuffle_values(&mut dice);

@@ -14,6 +14,9 @@ use paxos_engine::world::{
 
 /// Each request brings another value, so that two decisions differ whenever they can.
 const VALUES: [&str; 5] = ["green", "blue", "pink", "gold", "purple"];
+/// The places in the order of values that the requests take if they repeat. The same value comes twice in a row, and
+/// returns after another.
+const REPEATS: [usize; 7] = [0, 1, 0, 0, 1, 1, 0];
 /// The work of a handler's call, of an uncached step that repeats such calls, and of a new ledger.
 const CALL_WORK: u64 = 20;
 const REPEAT_WORK: u64 = 4;
@@ -74,6 +77,8 @@ pub struct CachedCluster<P: Liveness> {
     pub has_requests: bool,
     /// Whether any node has called `lead` so far.
     pub has_leaders: bool,
+    /// Whether the requests have only two values. Code must then tell them apart by more than their text.
+    pub repeats_values: bool,
     pub work: u64,
     /// The bits of the `parts` that have run.
     pub ran: u64,
@@ -101,6 +106,7 @@ impl<P: Liveness> CachedCluster<P> {
         let mut cluster = Self {
             has_requests: P::NAME.spec().needs_requests || !scenario.is_election(),
             has_leaders: false,
+            repeats_values: false,
             order: std::array::from_fn(|index| index),
             work: 0,
             ran: 0,
@@ -194,7 +200,7 @@ impl<P: Liveness> CachedCluster<P> {
         self.action_id(Action::Request(node, self.value(count)))
     }
 
-    /// Returns the value of that request. A log never gets the same one again.
+    /// Returns the value of that request. A log gets the same one again only if values repeat.
     pub fn value(&self, count: usize) -> Value {
         match self.shuffled(count) {
             index if index >= VALUES.len() && self.keeps_log() => Value::new_unchecked(&format!("v{}", index + 1)),
@@ -203,6 +209,9 @@ impl<P: Liveness> CachedCluster<P> {
     }
 
     fn shuffled(&self, count: usize) -> usize {
+        if self.repeats_values {
+            return self.order[REPEATS[count % REPEATS.len()]];
+        }
         count - count % VALUES.len() + self.order[count % VALUES.len()]
     }
 

@@ -40,7 +40,7 @@ use paxos_engine::world::Property;
 use paxos_protocols::with_protocol;
 
 /// The most work after which a test gives up, unless it lacks runs. A cached step costs 1, and a call of a handler 20.
-pub const TEST_WORK: u64 = 8_000_000;
+pub const TEST_WORK: u64 = 8_100_000;
 /// Code that decides one value or elects a leader needs no long runs.
 const SINGLE_OUTCOME_WORK: u64 = 5_000_000;
 /// The seed of the page and of marking, and the default of the command line.

@@ -23,12 +23,13 @@ enum Kind {
     Short,
     Long,
     Duels,
+    Repeats,
 }
 
-use Kind::{Duels, Long, Short};
+use Kind::{Duels, Long, Repeats, Short};
 
-const OPENING: [Kind; 14] =
-    [Short, Short, Short, Short, Short, Short, Long, Short, Short, Short, Short, Short, Short, Duels];
+const OPENING: [Kind; 16] =
+    [Short, Short, Short, Short, Short, Short, Long, Short, Short, Short, Short, Short, Short, Duels, Repeats, Repeats];
 const CYCLE: [Kind; 9] = [Short, Short, Long, Short, Duels, Short, Short, Short, Short];
 
 /// How a batch plays its runs.
@@ -50,6 +51,8 @@ pub struct BatchPlan {
     pub work: u64,
     /// Selects the dice. Each kind counts its own batches, so that more of one kind leave the other runs as they are.
     pub stream: u64,
+    /// Whether clients repeat values and whole commands.
+    pub repeats_values: bool,
 }
 
 impl BatchPlan {
@@ -62,8 +65,9 @@ impl BatchPlan {
             Short => (short_method(number, is_store), LARGE_BATCH_WORK),
             Long => LONG_BATCHES[number % LONG_BATCHES.len()],
             Duels => (Method::Duels(3), LARGE_BATCH_WORK / 2),
+            Repeats => ([Method::Partitions, Method::Explore(3)][number % 2], LARGE_BATCH_WORK / 2),
         };
-        Self { method, work, stream: (kind as u64) << 32 | number as u64 }
+        Self { method, work, stream: (kind as u64) << 32 | number as u64, repeats_values: kind == Repeats }
     }
 }
 

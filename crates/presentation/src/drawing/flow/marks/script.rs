@@ -10,7 +10,7 @@ use crate::i18n::words::log::LogWords;
 use crate::i18n::words::script::ScriptWords;
 use paxos_engine::node::{ClientStep, Data, NodeId, Slot, Value};
 use paxos_protocols::script::{Deed, Reason, ScriptNode};
-use paxos_session::views::viewable::script::entry::last_commands;
+use paxos_session::views::viewable::script::entry::{decision_name, last_commands};
 use paxos_session::{EventView, ReasonView};
 
 impl Marks for ScriptNode {
@@ -63,7 +63,8 @@ fn last_field(fields: &Data) -> Option<String> {
 }
 
 fn decides(value: &Value, lang: Lang) -> String {
-    ScriptWords::of(lang).decision(value, 0, 14)
+    let command = decision_name(value).map(|name| Value::new_unchecked(&name));
+    ScriptWords::of(lang).decision(command.as_ref().unwrap_or(value), 0, 14)
 }
 
 fn client_label(step: ClientStep<'_, Value>, lang: Lang) -> Option<EventLabel> {

@@ -79,8 +79,9 @@ fn cause(run: &Run<'_>, violation: &CodeViolation) -> Option<TracedStep> {
             Some(run.blame(act, Blame::Invents, vec![("value", Detail::Result(Some(value.clone())))]))
         }
         CodeViolation::TwoLeaders { term, .. } => {
-            let (act, _) = run.deeds().find(|(_, deed)| **deed == Deed::Led(*term))?;
-            Some(run.blame(act, Blame::LeadsFirst, vec![("term", Detail::Number(*term))]))
+            let wins = || run.deeds().filter(|(_, deed)| **deed == Deed::Led(*term)).map(|(act, _)| act);
+            let first = run.blame(wins().next()?, Blame::LeadsFirst, vec![("term", Detail::Number(*term))]);
+            Some(wins().find_map(|act| run.without_quorum(act)).unwrap_or(first))
         }
         CodeViolation::Refused(_, error) if error.rule == ContractRule::Assertion => {
             let step = run.steps.last()?;
@@ -226,6 +227,7 @@ impl<'a> Run<'a> {
             .or_else(|| both().find_map(|it| self.of_old_term(it)))
             .or_else(|| lost(first?))
             .or_else(|| self.without_majority(second?))
+            .or_else(|| self.without_quorum(act).or_else(|| self.without_quorum(rival.0)))
             .or_else(|| Some(self.blame(act, Blame::DecidesFirst, details)))
     }
 
@@ -336,8 +338,15 @@ impl<'a> Run<'a> {
             Reason::Refused(error) => Some(error.line),
             Reason::Called(called) => {
                 let answer = call::traced(self.config, called)?;
-                Some(answer.deeds.get(..deeds)?.last().map_or(answer.handler_line, |(line, _)| *line))
+                // A handler often only dispatches, so a call is quoted with the first thing that it did.
+                let performed = reasons[index + 1..].iter().take_while(|it| matches!(it, Reason::Did(_))).count();
+                let first = || answer.deeds.iter().take(performed).find(|(_, deed)| is_lasting(deed));
+                Some(answer.deeds.get(..deeds)?.last().or_else(first).map_or(answer.handler_line, |(line, _)| *line))
             }
         })
     }
+}
+
+fn is_lasting(deed: &Deed) -> bool {
+    matches!(deed, Deed::Saved { .. } | Deed::Sent(..) | Deed::Decided(..) | Deed::Led(_))
 }

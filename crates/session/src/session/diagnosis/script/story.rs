@@ -57,6 +57,7 @@ impl Run<'_> {
         let missed = anomaly.witness.as_ref().and_then(|it| it.wrote.as_ref().unwrap_or(&it.found).as_ref());
         let missed = missed.filter(|it| anomaly.last.found.as_ref() != Some(it)).map(|it| Write::new(anomaly, it));
         let between = match (self.repetition(anomaly, missed.as_ref(), &answer), missed.zip(witness.as_ref())) {
+            _ if self.has_equal_writes() => Vec::new(),
             (None, Some((missed, witness))) if self.is_recognizable(anomaly, &missed, witness) => {
                 self.fate(&missed, witness, &answer)
             }
@@ -71,6 +72,21 @@ impl Run<'_> {
 
     pub(super) fn steps_of(&self, node: NodeId, until: usize) -> impl DoubleEndedIterator<Item = &Step> {
         self.steps.iter().filter(move |step| step.node == node && step.position <= until)
+    }
+
+    /// Whether clients have sent the same write twice. A state's text then cannot show which of them it has.
+    fn has_equal_writes(&self) -> bool {
+        let mut writes = Vec::new();
+        for (act, reason) in self.reasons() {
+            let Reason::Called(Call { handler: Handler::Request(text), .. }) = reason else { continue };
+            if act.step.node.is_client() && text.as_str().contains('=') {
+                if writes.contains(&text) {
+                    return true;
+                }
+                writes.push(text);
+            }
+        }
+        false
     }
 
     /// Finds the second copy of the write that the answer shows, if that copy follows the write that it misses.

@@ -216,7 +216,30 @@ impl Run<'_> {
     pub(super) fn last_election(&self) -> Option<TracedStep> {
         let is_new = |step: &Step| !step.loses_memory && !self.before(step).is_some_and(Step::is_leader);
         let step = self.steps.iter().rfind(|step| step.is_leader() && is_new(step))?;
-        Some(self.blame(Act { step, reason: 0 }, Blame::TakesOffice, Vec::new()))
+        let reason = step.reasons.iter().position(|it| matches!(it, Reason::Did(Deed::Led(_)))).unwrap_or(0);
+        Some(self.blame(Act { step, reason }, Blame::TakesOffice, Vec::new()))
+    }
+
+    /// Blames a decision or a victory that follows answers to a broadcast, if no majority has given such an answer.
+    pub(super) fn without_quorum(&self, outcome: Act<'_>) -> Option<TracedStep> {
+        let step = outcome.step;
+        let answer = step.delivery()?;
+        let question = self.sendings(&answer).next_back()?.step.delivery().filter(|it| it.from == step.node)?;
+        let asking = self.sendings(&question).next_back()?.step;
+        let is_broadcast = |it: &Reason| matches!(it, Reason::Did(Deed::Sent(None, sent)) if sent == question.message);
+        let answers = self.steps_of(step.node, step.position).filter_map(Step::delivery);
+        let mut servers: Vec<_> =
+            answers.filter(|it| it.message.kind == answer.message.kind).map(|it| it.from).collect();
+        servers.push(step.node);
+        servers.sort_unstable();
+        servers.dedup();
+        let details = vec![
+            ("type", Detail::Command(Some(answer.message.kind.to_string()))),
+            ("count", Detail::Number(servers.len() as u64)),
+            ("all", Detail::Number(step.servers.len() as u64)),
+        ];
+        let is_too_few = asking.reasons.iter().any(is_broadcast) && 2 * servers.len() <= step.servers.len();
+        is_too_few.then(|| self.blame(answer.act, Blame::ActsOnTooFew, details))
     }
 
     /// Returns the step that sent the message on which a traced step acts.

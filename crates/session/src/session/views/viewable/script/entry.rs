@@ -89,6 +89,14 @@ impl Entry {
     }
 }
 
+/// Returns the command in what a user's code has decided, or else the data as JavaScript. `None` is a no-op.
+pub fn decision_name(value: &Value) -> Option<String> {
+    let Some(data) = value.data() else { return Some(value.to_string()) };
+    let may_be_no_op = ["null", "noop", "no-op"].iter().any(|word| data.as_str().to_ascii_lowercase().contains(word));
+    let command = if data.is_object() { Entry::of(&data).command } else { None };
+    command.or_else(|| (!may_be_no_op).then(|| data.to_string()))
+}
+
 /// Abbreviates a list of entries with terms to its last commands, as in `[…, ∅, x=1]`.
 pub fn last_commands(list: &Data, count: usize) -> Option<String> {
     let entries: Vec<Entry> = list.fields().iter().map(|(_, item)| Entry::of(item)).collect();
