@@ -77,6 +77,11 @@ messages! {
             allow: [u8; 4],
             max_states: u32,
             max_megabytes: u32,
+            /// This and the next field are those of `Narrowing`.
+            #[serde(default)]
+            one_request: bool,
+            #[serde(default)]
+            max_timeouts: Option<u8>,
             /// Benchmarks turn the reductions off.
             #[serde(default)]
             plain: bool,

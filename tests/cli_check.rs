@@ -211,7 +211,7 @@ fn a_voting_step_counterexample_ends_with_a_caption() {
 fn reached_bounds_are_reported() {
     let (status, stdout, _) = check(&[DUEL, "--max-states", "100"], "");
     assert_eq!(status, Some(0));
-    assert!(stdout.starts_with("Found nothing within 100 states; the search is incomplete; not searched: the run’s ballots beyond 1 per node.\n"), "{stdout}");
+    assert!(stdout.starts_with("Found nothing within 100 states; the search is incomplete; not searched: the run’s ballots beyond 1 per node; any run in which a value is chosen, because the search never got that far.\n"), "{stdout}");
     assert_eq!(object(&[DUEL, "--max-depth", "3"], "").1["verdict"], "holds-within");
 }
 

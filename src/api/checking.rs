@@ -10,7 +10,8 @@ use paxos_presentation::i18n::omission::Wording;
 use paxos_session as session;
 use paxos_session::scenario::{Expectation, Scheduled, SlotContent, Statement};
 use paxos_session::{
-    CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Omission, Session, Shortfall,
+    CheckFrom, CheckRefusal, CheckResult, CheckSchedule, CheckVerdict, LinkOptions, Narrowing, Omission, Session,
+    Shortfall,
 };
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -59,16 +60,8 @@ impl Check {
         let &[ballots, crashes, wipes, breaks] = allow else {
             return Err(error("An allowance must have four numbers."));
         };
-        let opened = Session::open_exact(link).map_err(|error| link_error(&error))?;
-        let protocol = opened.session.scenario().settings.protocol;
-        let from = if here { CheckFrom::Here } else { CheckFrom::Start };
-        let max_bytes = (max_megabytes as usize).saturating_mul(1 << 20);
-        let bounds = Bounds { max_states, max_bytes, ..Bounds::default() };
-        let check = opened
-            .session
-            .check(from, questions(protocol, asked, value)?, SearchBudget { ballots, crashes, wipes, breaks }, bounds)
-            .map_err(refusal_error)?;
-        Ok(Self { check, protocol, memory_bytes: memory_bytes() })
+        let allow = SearchBudget { ballots, crashes, wipes, breaks };
+        Self::narrow(link, here, [asked, value], allow, bounds(max_states, max_megabytes), Narrowing::default())
     }
 
     /// Restarts the search without state-space reductions, for benchmarks.
@@ -129,7 +122,28 @@ impl Check {
     }
 }
 
+pub(super) fn bounds(max_states: u32, max_megabytes: u32) -> Bounds {
+    Bounds { max_states, max_bytes: (max_megabytes as usize).saturating_mul(1 << 20), ..Bounds::default() }
+}
+
 impl Check {
+    /// Like [`Check::new`], within the further bounds that the page offers.
+    pub(super) fn narrow(
+        link: &str,
+        here: bool,
+        [asked, value]: [&str; 2],
+        allow: SearchBudget,
+        bounds: Bounds,
+        narrowing: Narrowing,
+    ) -> Result<Check, JsValue> {
+        let opened = Session::open_exact(link).map_err(|error| link_error(&error))?;
+        let protocol = opened.session.scenario().settings.protocol;
+        let from = if here { CheckFrom::Here } else { CheckFrom::Start };
+        let questions = questions(protocol, asked, value)?;
+        let check = opened.session.narrow_check(from, questions, allow, bounds, narrowing).map_err(refusal_error)?;
+        Ok(Self { check, protocol, memory_bytes: memory_bytes() })
+    }
+
     /// WebAssembly never gives memory back. What an earlier search has left is free, so only a growth can end this one.
     fn measure_memory(&mut self) {
         let bytes = memory_bytes();

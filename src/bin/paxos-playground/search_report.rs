@@ -8,6 +8,7 @@ use super::progress::Progress;
 use super::report::{counted, duration, grouped, numbered};
 use super::values::number;
 use clap::Args;
+use paxos_engine::search::Milestone;
 use paxos_playground::engine::search::{
     Bound, Bounds, Claim, Coverage, Model, ScheduleLimits, Search, SearchVerdict, SharedModel, collision_chance,
 };
@@ -81,6 +82,9 @@ pub struct CliSearchReport {
     not_searched: Vec<OmissionReport>,
     #[serde(skip)]
     bound: Option<Bound>,
+    /// An event that a property is about, and that no state has reached.
+    #[serde(skip)]
+    unreached: Option<Milestone>,
     /// Whether [`ScheduleLimits`] left out schedules.
     #[serde(skip)]
     is_limited: bool,
@@ -176,6 +180,7 @@ fn build_report<M: Model>(
     let property = property.and_then(|index| properties.get(index)).map(|property| property.name);
     let script = script.map(|(_, steps)| steps);
     let cancelled = matches!(search.verdict(), Some(SearchVerdict::Stopped));
+    let unreached = if script.is_none() { search.model().unreached() } else { None };
     let described =
         script.as_ref().map(|steps| describe(&mut search.into_model(), property.unwrap_or_default(), steps));
     CliSearchReport {
@@ -191,6 +196,7 @@ fn build_report<M: Model>(
         cycle: None,
         not_searched: Vec::new(),
         bound,
+        unreached,
         is_limited: false,
         cancelled,
         shortest: None,
@@ -223,6 +229,7 @@ impl CliSearchReport {
             cycle: Some(cycle),
             not_searched: Vec::new(),
             bound: None,
+            unreached: None,
             is_limited: false,
             cancelled: false,
             shortest: None,
@@ -266,9 +273,11 @@ impl CliSearchReport {
         self
     }
 
-    /// Weakens the verdict of a search that found nothing, but asked too little or had unsafe quorums.
+    /// Weakens the verdict of a search that found nothing, but asked too little, did not get far enough or had unsafe
+    /// quorums.
     pub fn with_shortfalls(mut self, wording: Wording, shortfalls: &[Shortfall]) -> Self {
-        for shortfall in shortfalls {
+        let unreached = self.unreached.map(Shortfall::Unreached);
+        for shortfall in shortfalls.iter().chain(&unreached) {
             self = self.with_shortfall(shortfall.word(), wording.shortfall(shortfall));
         }
         self

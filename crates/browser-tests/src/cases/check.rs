@@ -25,6 +25,7 @@ pub const CASES: &[Case] = cases![
     chaos_has_the_same_result_on_several_workers,
     checks_run_without_a_worker,
     logs_are_searched_too,
+    a_first_check_is_complete_and_offers_wider_ones,
 ];
 
 const DIALOG: &str = "Can it ever go wrong?";
@@ -69,7 +70,7 @@ async fn a_mistake_is_found_and_played(fixture: Fixture) -> Result<()> {
     open_text(&page, HALVES).await?;
     open_check(&page).await?;
     page.says("n1 \"red\", n2 \"blue\"").await?;
-    ask(&page, "It holds").await?;
+    ask(&page, "No, it can’t").await?;
     page.says("“Agreement” can be broken. The shortest way takes 8 steps.").await?;
     page.says("That isn’t what you guessed.").await?;
     page.says("Searched ").await?;
@@ -96,7 +97,7 @@ async fn results_are_saved_with_the_scenario(fixture: Fixture) -> Result<()> {
     open_text(&page, TWO).await?;
     open_check(&page).await?;
     page.click("button", "Start the check").await?;
-    page.says("It holds.").await?;
+    page.says("No, not within these bounds.").await?;
     ensure!(!page.text().await?.contains("Saved with this scenario"), "the result is shown twice");
     close_dialog(&page, DIALOG).await?;
     let text = shared_text(&page).await?;
@@ -143,7 +144,7 @@ async fn a_check_beside_the_editor_belongs_to_its_run(fixture: Fixture) -> Resul
     super::editor::open(&page).await?;
     super::editor::paste(&page, TWO).await?;
     open_check(&page).await?;
-    ask(&page, "It holds").await?;
+    ask(&page, "No, it can’t").await?;
     page.says("You guessed right.").await?;
     let text = page.text_of("return document.body.textContent").await?;
     ensure!(!text.contains("for another run") && !text.contains("an earlier check"), "the page says {text}");
@@ -154,7 +155,7 @@ async fn a_correct_cluster_holds(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     open_text(&page, TWO).await?;
     open_check(&page).await?;
-    ask(&page, "It holds").await?;
+    ask(&page, "No, it can’t").await?;
     page.says("You guessed right.").await?;
     page.says("states within the bounds, up to").await?;
     close_dialog(&page, DIALOG).await?;
@@ -177,11 +178,11 @@ async fn the_verdict_lists_omissions(fixture: Fixture) -> Result<()> {
     )
     .await?;
     open_check(&page).await?;
-    ask(&page, "It holds").await?;
+    ask(&page, "No, it can’t").await?;
     page.says("Found nothing within these bounds; not searched: “Validity”, which the scenario’s own run breaks; altered messages (alter); runs with 2 servers").await?;
     page.says("This doesn’t settle your guess.").await?;
     page.find_guessed("combobox", "Question").await?.select_by_label("Can any property fail?").await?;
-    ask(&page, "It holds").await?;
+    ask(&page, "No, it can’t").await?;
     page.says("Found nothing within these bounds; not searched: the scenario’s own run, which breaks “Validity”")
         .await?;
     ask_chaos(&page, "1,000", "No guess").await?;
@@ -220,8 +221,8 @@ async fn a_search_from_the_stage_visits_fewer_states(fixture: Fixture) -> Result
     page.says("t = 8+1").await?;
     let here = moment(&page).await?;
     open_check(&page).await?;
-    ask(&page, "It holds").await?;
-    page.says("It holds.").await?;
+    ask(&page, "No, it can’t").await?;
+    page.says("No, not within these bounds.").await?;
     page.click("radio", starts_with("The state on the stage")).await?;
     page.fill("textbox", "Ballots per server", "0").await?;
     page.click("button", "Start the check").await?;
@@ -288,7 +289,7 @@ async fn checks_wait_for_each_other(fixture: Fixture) -> Result<()> {
     )
     .await?;
     page.says("Canceled.").await?;
-    page.says("It holds.").await?;
+    page.says("No, not within these bounds.").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -305,7 +306,7 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Resu
     page.click("button", "Random seed").await?;
     page.until("Start is enabled", "return !document.querySelector('.modal .button.primary').disabled").await?;
 
-    ask_chaos(&page, "1,000", "It holds").await?;
+    ask_chaos(&page, "1,000", "No, it can’t").await?;
     page.says("was broken in run").await?;
     page.says("That isn’t what you guessed.").await?;
     page.says("none can be left out.").await?;
@@ -339,7 +340,7 @@ async fn chaos_reports_its_run_count(fixture: Fixture) -> Result<()> {
     open_check(&page).await?;
     page.click("radio", starts_with("Chaos")).await?;
     page.says("must learn a decision within 6,128 ticks.").await?;
-    ask_chaos(&page, "1,000", "It holds").await?;
+    ask_chaos(&page, "1,000", "No, it can’t").await?;
     page.says("Found nothing in 1,000 runs.").await?;
     page.says("1,000 of 1,000 decided within 6,128 ticks.").await?;
     page.says("This proves nothing about other runs").await?;
@@ -360,7 +361,7 @@ async fn chaos_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     open_text(&page, TWO).await?;
     open_check(&page).await?;
-    ask_chaos(&page, "1,000,000", "It can go wrong").await?;
+    ask_chaos(&page, "1,000,000", "Yes, it can").await?;
     page.says("a second").await?;
     page.click("button", "Pause").await?;
     page.says("Paused.").await?;
@@ -384,7 +385,7 @@ async fn chaos_can_be_paused_and_cancelled(fixture: Fixture) -> Result<()> {
     page.says("Canceled.").await?;
     page.says("The rest were not played.").await?;
     page.says("This doesn’t settle your guess.").await?;
-    page.says("It holds.").await?;
+    page.says("No, not within these bounds.").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -435,7 +436,7 @@ async fn checks_run_without_a_worker(fixture: Fixture) -> Result<()> {
     page.click_guessed("button", "More").await?;
     page.click_guessed("button", "Check").await?;
     unfold_check(&page).await?;
-    page.click_guessed("radio", "It holds").await?;
+    page.click_guessed("radio", "No, it can’t").await?;
     page.until("the search starts", "document.querySelector('.modal .button.primary').click(); return true").await?;
     page.says("not searched: runs with 2 servers that propose different values.").await?;
     page.click_guessed("radio", "Chaos: random runs with every fault").await?;
@@ -450,9 +451,9 @@ async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
     open_text(&page, DISJOINT_QUORUMS).await?;
     open_check(&page).await?;
     page.says("Commands may start at any time").await?;
-    ask(&page, "It can go wrong").await?;
+    ask(&page, "Yes, it can").await?;
     page.says("“Agreement” can be broken. The shortest way takes 10 steps.").await?;
-    ask_chaos(&page, "1,000", "It can go wrong").await?;
+    ask_chaos(&page, "1,000", "Yes, it can").await?;
     page.says("was broken in run").await?;
     page.click("button", "Play it").await?;
     page.gone("dialog", DIALOG).await?;
@@ -463,5 +464,22 @@ async fn logs_are_searched_too(fixture: Fixture) -> Result<()> {
         !page.has("checkbox", containing("voting doesn’t raise the promise")).await?,
         "a mistake of another protocol is offered"
     );
+    fixture.expect_no_errors(&page).await
+}
+
+/// Without the crash, the search is short enough for an unoptimized checker.
+async fn a_first_check_is_complete_and_offers_wider_ones(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    open_text(&page, "paxos 1\nprotocol zookeeper\n").await?;
+    open_check(&page).await?;
+    page.fill("textbox", "Crashes", "0").await?;
+    page.find_guessed("combobox", "Timeouts").await?.select_by_label("2").await?;
+    page.click("button", "Start the check").await?;
+    page.says("because the search never got that far").await?;
+    page.find_guessed("combobox", "Timeouts").await?.select_by_label("4").await?;
+    page.click("button", "Start the check").await?;
+    page.says("No, not within these bounds.").await?;
+    page.click("button", "Timeouts: 4 → 5").await?;
+    page.says("1 command, 5 timeouts").await?;
     fixture.expect_no_errors(&page).await
 }

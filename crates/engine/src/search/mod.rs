@@ -25,6 +25,6 @@ pub use cluster::{
     Cluster, MAX_QUESTIONS, MAX_REQUESTS, Move, PackedState, Question, Saturated, ScheduleLimits, SearchBudget,
     ThreadSafe,
 };
-pub use cluster::{GoalCondition, GoalModel, Interner, Memo, StateDetail};
+pub use cluster::{GoalCondition, GoalModel, Interner, Memo, Milestone, StateDetail};
 pub use fingerprint::{Fingerprint, collision_chance, mix};
 pub use model::{Claim, Model, ModelProperty, NeedsWriteAccess, SharedModel};

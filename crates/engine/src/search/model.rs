@@ -1,6 +1,6 @@
 //! The interface between the search and a model.
 
-use super::Fingerprint;
+use super::{Fingerprint, Milestone};
 
 /// A transition system with properties.
 ///
@@ -41,6 +41,12 @@ pub trait Model {
     /// Whether work remains in this state. An unfinished state without successors counts as a dead end.
     fn is_unfinished(&self, _state: &Self::State) -> bool {
         false
+    }
+
+    /// Returns an event that a property is about, if no state so far has reached it.
+    #[doc(hidden)]
+    fn unreached(&self) -> Option<Milestone> {
+        None
     }
 
     /// Returns the approximate size of the model's caches in bytes.

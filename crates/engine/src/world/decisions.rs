@@ -106,6 +106,11 @@ impl Reports {
         }
     }
 
+    /// Whether a client of a store has received an answer.
+    pub(crate) fn has_answer(&self) -> bool {
+        self.keys.values().any(KeyHistory::has_answer)
+    }
+
     /// Returns the highest term that a node has led, with that node.
     pub fn highest(&self) -> Option<(u64, NodeId)> {
         self.leaders.get(self.leaders.len().checked_sub(1)?).copied()

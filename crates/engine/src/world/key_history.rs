@@ -92,6 +92,10 @@ impl KeyHistory {
         self.answered.len()
     }
 
+    pub fn has_answer(&self) -> bool {
+        !self.answered.is_empty()
+    }
+
     pub fn send_read(&mut self, client: NodeId) {
         if matches!(self.verdict.0, OrderVerdict::Unread) {
             let order = self.search().repair(Linearization::default());

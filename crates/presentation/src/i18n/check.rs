@@ -38,8 +38,8 @@ catalogue! {
         asked_property: "Can this fail: {property}?" | "“{property}”会被破坏吗？",
         asked_value: "Can “{value}” be chosen?" | "能选定“{value}”吗？",
         guess: "Guess first" | "先猜一猜",
-        guess_safe: "It holds" | "不会出错",
-        guess_unsafe: "It can go wrong" | "会出错",
+        guess_safe: "No, it can’t" | "不会出错",
+        guess_unsafe: "Yes, it can" | "会出错",
         guess_can: "It can be chosen" | "能选定",
         guess_cannot: "It cannot" | "不能",
         guess_none: "No guess" | "不猜",
@@ -69,7 +69,7 @@ catalogue! {
         cancel: "Cancel" | "取消",
         forget: "Remove" | "移除",
 
-        holds: "It holds." | "不会出错。",
+        holds: "No, not within these bounds." | "在此范围之内不会。",
         holds_about: "Searched {distinct:the only state|all # states} within the bounds, up to {depth:1 step|# steps} deep, and found no counterexample." | "已搜索范围内的全部 {distinct} 个状态，最深 {depth} 步，没有发现反例。",
         reached: "It can be chosen. The shortest way takes {length:1 step|# steps}." | "能选定，最少需要 {length} 步。",
         reached_already: "It is already chosen." | "它已经被选定。",
@@ -118,6 +118,12 @@ catalogue! {
     pub struct SearchLimitWords {
         limits: "The search stops at {states} states or {megabytes} MB, and then leaves out the longer schedules." | "搜索达到 {states} 个状态或 {megabytes} MB 时就会停止，更长的调度不再搜索。",
         limits_likely: "With {servers:1 server|# servers} and {requests:no requests|1 request|# requests}, it will probably reach that limit, unless it finds an answer first." | "有 {servers} 台服务器和 {requests} 个请求时，除非提前找到答案，搜索很可能会达到这个上限。",
+        commands: "Commands" | "命令数",
+        timeouts: "Timeouts" | "超时次数",
+        one_command: ", 1 command" | "，1 条命令",
+        most_timeouts: ", {count:1 timeout|# timeouts}" | "，超时 {count} 次",
+        wider: "Search again with a wider bound. That takes much longer, and may stop at the limit." | "可以放宽一项范围再搜索。这会慢得多，也可能在达到上限时停止。",
+        raise: "{name}: {now} → {next}" | "{name}：{now} → {next}",
         violated_somehow: "“{property}” can be broken in {length:1 step|# steps}. The search for a shorter way ended early." | "“{property}”可以在 {length} 步内被破坏。寻找更短方式的搜索提前结束了。",
     }
 }

@@ -5,6 +5,7 @@ use super::fill::{catalogue, fill};
 use super::lab::variant_name;
 use super::naming::property_name;
 use paxos_engine::node::Variant;
+use paxos_engine::search::Milestone;
 use paxos_engine::specs::{BudgetUnit, ProtocolName};
 use paxos_engine::world::{Property, SessionGuarantee};
 use paxos_session::{Need, Omission, Shortfall};
@@ -36,6 +37,14 @@ catalogue! {
         with_multi: "runs with a multi" | "包含 multi 的运行",
         with_ephemeral: "runs with an ephemeral znode" | "包含临时 znode 的运行",
         quorums: "the harm of quorums of {first} and {second}, which need not intersect among {count} {server}s" | "法定人数 {first} 与 {second} 的危害（在 {count} 台{server}中，两者可能毫无交集）",
+        unreached: "any run in which {event}, because the search never got that far" | "{event}的运行（搜索从未走到这一步）",
+        elected: "a leader is elected" | "选出领导者",
+        voted: "a {server} votes" | "有{server}投票",
+        chosen: "a value is chosen" | "选定了值",
+        committed: "an entry is committed" | "提交了条目",
+        learned: "a {server} learns a value" | "有{server}获知结果",
+        executed: "a {server} executes an entry" | "有{server}执行了条目",
+        confirmed: "a command is confirmed" | "有命令得到确认",
 
         server: "server" | "服务器",
         and: " and " | "，",
@@ -121,8 +130,22 @@ impl Wording {
             Shortfall::Quorums(sizes, count) => {
                 fill(words.quorums, &[("first", &sizes.phase1), ("second", &sizes.phase2), ("count", count)])
             }
+            Shortfall::Unreached(milestone) => fill(words.unreached, &[("event", &self.milestone(*milestone))]),
             _ => unreachable!(),
         })
+    }
+
+    fn milestone(self, milestone: Milestone) -> &'static str {
+        let words = OmissionWords::of(self.lang);
+        match milestone {
+            Milestone::Elected => words.elected,
+            Milestone::Voted => words.voted,
+            Milestone::Chosen if self.protocol.has_terms() => words.committed,
+            Milestone::Chosen => words.chosen,
+            Milestone::Learned if self.protocol.keeps_log() => words.executed,
+            Milestone::Learned => words.learned,
+            Milestone::Confirmed => words.confirmed,
+        }
     }
 
     fn with_server_word(self, text: &str) -> String {

@@ -62,6 +62,7 @@ pub use checking::check::{
     SessionCheck,
 };
 pub use checking::example::{Example, Need};
+pub use checking::narrowing::Narrowing;
 pub use checking::omission::Omission;
 pub use checking::shortfall::Shortfall;
 pub use checking::testing::{Stall, TestEvidence};

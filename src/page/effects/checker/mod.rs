@@ -95,6 +95,8 @@ fn search_job(params: &SearchParams, link: String, max_megabytes: u32) -> Checke
         allow: [ballots, crashes, wipes, breaks],
         max_states: params.max_states,
         max_megabytes,
+        one_request: params.narrowing.one_request,
+        max_timeouts: params.narrowing.max_timeouts,
         plain: false,
     }
 }

@@ -35,7 +35,7 @@ fn the_checker_reads_each_job_from_its_order() {
     let [link, text] = ["#p1.link", "paxos 1\n# \"蓝\""].map(|text| move || text.to_owned());
     let allow = SearchBudget { ballots: 1, crashes: 2, wipes: 3, breaks: 4 };
     let (asked, from) = (CheckedQuestion::States, CheckFrom::Here);
-    let search = SearchParams { asked, from, allow, max_states: u32::MAX, guess: None, example: None };
+    let search = SearchParams::new(asked, from, allow, u32::MAX);
     let chaos = ChaosParams { runs: 9, first_seed: u64::MAX, wipes: 1, guess: None, of_log: false };
     for (name, job) in [
         ("schedules", search_job(&search, link(), 1_300)),

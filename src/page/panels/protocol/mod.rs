@@ -10,6 +10,7 @@ use super::stage::log::LogStrip;
 use crate::page::state::DisplayedRun;
 use crate::page::state::model::{CommandValidator, HistoryHandle, Selection, Shared};
 use paxos_engine::node::{Slot, Variant};
+use paxos_engine::search::SearchBudget;
 use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
@@ -29,6 +30,13 @@ use yew::{Callback, Html, Properties, html};
 /// A heading in the bug lab and the mistakes below it.
 pub(crate) type MistakeGroup = (&'static str, &'static [Variant]);
 
+/// Bounds within which a tab can search three servers and one command completely, in under a minute.
+#[derive(Clone, Copy)]
+pub(crate) struct FirstBounds {
+    pub allow: SearchBudget,
+    pub max_timeouts: Option<u8>,
+}
+
 /// Presents a protocol on the page. The defaults suit a replicated key-value store.
 ///
 /// A protocol implements this trait in its own folder. If the protocol has a panel, the implementation lives with the
@@ -39,6 +47,9 @@ pub(crate) trait PageHooks: Names {
 
     /// Whether the panel below the stage is open at first. For a log, the trays already show its end.
     const OPENS_PANEL: bool = false;
+
+    /// The bounds that *Check* opens with, unless a search of two requests within the default bounds can finish.
+    const FIRST_BOUNDS: Option<FirstBounds> = None;
 
     /// Groups the protocol's mistakes by topic. Each mistake must appear exactly once.
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup>;

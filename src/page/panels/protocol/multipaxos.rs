@@ -1,7 +1,8 @@
 //! The entries of Multi-Paxos in the page's dialogs.
 
-use crate::page::panels::protocol::{MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{FirstBounds, MistakeGroup, PageHooks};
 use paxos_engine::node::Variant;
+use paxos_engine::search::SearchBudget;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::lab::LabDialogWords;
 use paxos_presentation::i18n::words::multipaxos::MultiPaxosWords;
@@ -9,6 +10,8 @@ use paxos_protocols::log::KeyValue;
 use paxos_protocols::multipaxos::MultiPaxos;
 
 impl PageHooks for MultiPaxos<KeyValue> {
+    const FIRST_BOUNDS: Option<FirstBounds> = Some(FirstBounds { allow: SearchBudget::DEFAULT, max_timeouts: None });
+
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
         use Variant::*;
         let words = LabDialogWords::of(lang);

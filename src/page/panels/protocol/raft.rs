@@ -1,13 +1,16 @@
 //! The entries of Raft in the page's dialogs.
 
-use crate::page::panels::protocol::{BudgetWords, MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{BudgetWords, FirstBounds, MistakeGroup, PageHooks};
 use paxos_engine::node::Variant;
+use paxos_engine::search::SearchBudget;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::lab::LabDialogWords;
 use paxos_presentation::i18n::words::raft::RaftWords;
 use paxos_protocols::raft::Raft;
 
 impl PageHooks for Raft {
+    const FIRST_BOUNDS: Option<FirstBounds> = Some(FirstBounds { allow: SearchBudget::DEFAULT, max_timeouts: None });
+
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
         use Variant::*;
         let (words, lab) = (RaftWords::of(lang), LabDialogWords::of(lang));

@@ -1,7 +1,8 @@
 //! Zab's entries in the page's dialogs.
 
-use crate::page::panels::protocol::{BudgetWords, MistakeGroup, PageHooks};
+use crate::page::panels::protocol::{BudgetWords, FirstBounds, MistakeGroup, PageHooks};
 use paxos_engine::node::Variant;
+use paxos_engine::search::SearchBudget;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::check::CheckerWords;
 use paxos_presentation::i18n::lab::LabDialogWords;
@@ -12,6 +13,10 @@ use paxos_session::CheckFrom;
 use paxos_session::scenario::Settings;
 
 impl PageHooks for Zab<KeyValue> {
+    /// The first election is free, and so is the one after a restart.
+    const FIRST_BOUNDS: Option<FirstBounds> =
+        Some(FirstBounds { allow: SearchBudget { crashes: 1, ..SearchBudget::NOTHING }, max_timeouts: None });
+
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
         use Variant::*;
         let words = LabDialogWords::of(lang);

@@ -2,8 +2,9 @@
 
 use super::ZooKeeperPanel;
 use super::subject::Subject;
-use crate::page::panels::protocol::{BudgetWords, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
+use crate::page::panels::protocol::{BudgetWords, FirstBounds, LogPanelProps, MistakeGroup, PageHooks, SubjectProps};
 use paxos_engine::node::Variant;
+use paxos_engine::search::SearchBudget;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::{ActionLabels, ToolWords};
 use paxos_presentation::i18n::lab::LabDialogWords;
@@ -14,6 +15,10 @@ use paxos_session::scenario::Settings;
 use yew::{Html, html};
 
 impl PageHooks for ZooKeeper {
+    /// Sessions can expire and reconnect for ever, so only a bound on timeouts makes the search finite.
+    const FIRST_BOUNDS: Option<FirstBounds> =
+        Some(FirstBounds { allow: SearchBudget { crashes: 1, ..SearchBudget::NOTHING }, max_timeouts: Some(4) });
+
     fn panel_name(lang: Lang) -> &'static str {
         ToolWords::of(lang).tree
     }

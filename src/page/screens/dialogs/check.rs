@@ -1,10 +1,9 @@
 //! The Check dialog: one question and its button, the folded forms for both kinds of search, and the list of checks.
 
 use super::chaos_form::{ChaosForm, chaos_form};
+use super::check_bounds::{STATE_LIMITS, USUAL_STATES, narrowing_fields, params_for_run};
 use super::check_entry::{ListedCheck, asked_text, check_entry};
-use super::check_example::{
-    about_example, cluster_field, default_question, examples, params_for_mistake, params_for_run,
-};
+use super::check_example::{about_example, cluster_field, default_question, examples, params_for_mistake};
 use super::saved_checks::kept_checks;
 use super::{DialogProps, Modal};
 use crate::page::controls::lab::quorums_about;
@@ -32,8 +31,6 @@ use yew::{
     Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_memo, use_state,
 };
 
-const STATE_LIMITS: [u32; 5] = [100_000, 1_000_000, 5_000_000, 20_000_000, 50_000_000];
-
 const MAX_LISTED_CHECKS: usize = 20;
 
 #[derive(Properties, PartialEq)]
@@ -53,8 +50,8 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
     let chaos = use_state(|| ChaosForm::new(controller));
     let run = use_memo(props.dialog.shown.revision, |_| controller.scenario());
     let question = use_state(|| {
-        let offered = props.for_mistake.then(|| params_for_mistake(&run, STATE_LIMITS[1])).flatten();
-        offered.unwrap_or_else(|| params_for_run(&run, STATE_LIMITS[1]))
+        let offered = props.for_mistake.then(|| params_for_mistake(&run, USUAL_STATES)).flatten();
+        offered.unwrap_or_else(|| params_for_run(&run))
     });
     let typed = use_state(|| typed(question.allow));
     let too_large = use_state(|| false);
@@ -126,7 +123,7 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
                 <h3>{words.checks}</h3>
                 <ul class="checks">
                     for entry in props.checks.iter().rev() {
-                        <ListedCheck key={entry.id} entry={Rc::clone(entry)} content={check_entry(&props.dialog, entry)} />
+                        <ListedCheck key={entry.id} entry={Rc::clone(entry)} content={check_entry(&props.dialog, entry, (!full).then_some(&ask))} />
                     }
                 </ul>
             }
@@ -217,6 +214,7 @@ fn schedules_form(
                 if is_connected {
                     {allowance_field(words, typed, 3, words.breaks, None)}
                 }
+                {narrowing_fields(props.lang, run, question)}
                 {state_limit_field(words, question)}
             </fieldset>
             {choices(question, "check-guess", words.guess, vec![
@@ -234,7 +232,11 @@ fn requests(props: &DialogProps, params: &SearchParams) -> Vec<(NodeId, Value)> 
         CheckedQuestion::States => Question::states_of(props.controller.protocol()),
         CheckedQuestion::CanChoose(value) => vec![Question::CanChoose(value.clone())],
     };
-    props.controller.searched_requests(params.from, &questions)
+    let mut requests = props.controller.searched_requests(params.from, &questions);
+    if params.narrowing.one_request && params.from == CheckFrom::Start {
+        requests.truncate(1);
+    }
+    requests
 }
 
 /// Says where the search stops, and whether it is likely to get there.

@@ -2,6 +2,7 @@
 
 use super::DialogProps;
 use super::chaos_entry::{chaos_progress, chaos_result, describe_chaos_params};
+use super::check_bounds::{narrowing_text, wider_buttons};
 use super::check_example::example_name;
 use super::copy_field::CopyField;
 use crate::page::browser::platform;
@@ -67,7 +68,8 @@ fn reveal(item: &Element, is_new: bool) {
     }
 }
 
-pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
+/// `ask` starts another check. It is `None` if the list is full.
+pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>, ask: Option<&Callback<CheckTask>>) -> Html {
     let words = CheckerWords::of(props.lang);
     html! {
         <article class="check-entry">
@@ -75,7 +77,7 @@ pub fn check_entry(props: &DialogProps, entry: &Rc<CheckEntry>) -> Html {
             {match &entry.state {
                 CheckState::Waiting => waiting(props, words, entry.id),
                 CheckState::Running(update) => running(props, words, entry.id, update),
-                CheckState::Done(finished) => done(props, words, entry, finished),
+                CheckState::Done(finished) => done(props, entry, finished, ask),
                 CheckState::Playing(update) => chaos_progress(props, words, entry, update),
                 CheckState::Played(finished) => chaos_result(props, words, entry, finished),
                 CheckState::Failed(problem) => failed(props, words, entry.id, problem),
@@ -102,7 +104,8 @@ fn describe_search_params(lang: Lang, entry: &CheckEntry, params: &SearchParams)
     let from = (params.from == CheckFrom::Here).then_some(entry.moment);
     let asked = asked_text(lang, &params.asked, protocol.keeps_log());
     let example = params.example.map(|example| example_name(lang, example));
-    example.into_iter().chain([asked, from_text(words, from), allowed_text(lang, params.allow, protocol)]).collect()
+    let bounds = allowed_text(lang, params.allow, protocol) + &narrowing_text(lang, params);
+    example.into_iter().chain([asked, from_text(words, from), bounds]).collect()
 }
 
 /// Describes the starting point of a search. `None` is the start of the run.
@@ -227,7 +230,16 @@ fn unloaded(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry) -> Ht
     }
 }
 
-fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, finished: &FinishedSearch) -> Html {
+/// Offers wider searches, if they would search the same run from the same state.
+fn offer_wider(props: &DialogProps, entry: &CheckEntry, ask: Option<&Callback<CheckTask>>) -> Option<Html> {
+    let CheckTask::Schedules(params) = &entry.task else { return None };
+    let is_same_start = params.from == CheckFrom::Start || entry.moment == props.shown.view.moment;
+    let is_same_search = params.example.is_some() || (entry.run == props.shown.facts.run && is_same_start);
+    ask.filter(|_| is_same_search).map(|ask| wider_buttons(props.lang, entry.protocol, params, ask))
+}
+
+fn done(props: &DialogProps, entry: &CheckEntry, finished: &FinishedSearch, ask: Option<&Callback<CheckTask>>) -> Html {
+    let words = CheckerWords::of(props.lang);
     let (sign, lead, about) = verdict(props.lang, words, finished);
     let is_complete = finished.not_searched.is_empty();
     let (sign, lead) = if is_complete { (sign, lead) } else { (None, qualified(props.lang, words, finished)) };
@@ -257,6 +269,7 @@ fn done(props: &DialogProps, words: &CheckerWords, entry: &CheckEntry, finished:
             if let ReportedVerdict::Violated(found) | ReportedVerdict::Reached(found) = &finished.verdict {
                 {schedule(props, words, found, finished.may_be_shorter)}
             } else if finished.verdict == ReportedVerdict::Holds && is_complete {
+                {for offer_wider(props, entry, ask)}
                 <p class="dim">{budget_words(entry.protocol, props.lang).advice}</p>
             }
             {sample(props, words, &finished.sample)}

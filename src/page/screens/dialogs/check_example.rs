@@ -1,5 +1,6 @@
 //! Suggests a search that exposes an enabled mistake, either in the current run or in a built-in example.
 
+use super::check_bounds::params_for_run;
 use super::check_entry::steps;
 use crate::page::state::checks::SearchParams;
 use paxos_engine::search::SearchBudget;
@@ -8,8 +9,8 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::check::CheckerWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::lab::variant_name;
+use paxos_session::Example;
 use paxos_session::scenario::{CheckedQuestion, Scenario, Settings, format};
-use paxos_session::{CheckFrom, Example};
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
@@ -25,15 +26,9 @@ pub fn default_question(settings: &Settings) -> CheckedQuestion {
         .map_or(CheckedQuestion::States, |property| CheckedQuestion::Holds(*property))
 }
 
-/// Returns the parameters for searching the run within the bounds that its scenario sets.
-pub fn params_for_run(run: &Scenario, max_states: u32) -> SearchParams {
-    let (asked, allow) = (default_question(&run.settings), run.settings.allow);
-    SearchParams { asked, from: CheckFrom::Start, allow, max_states, guess: None, example: None }
-}
-
 fn params_for_example(example: &'static Example, max_states: u32) -> SearchParams {
     let (asked, allow) = (CheckedQuestion::Holds(example.property()), example.scenario().settings.allow);
-    SearchParams { asked, from: example.from(), allow, max_states, guess: None, example: Some(example) }
+    SearchParams { example: Some(example), ..SearchParams::new(asked, example.from(), allow, max_states) }
 }
 
 /// Returns the parameters of a search that exposes the first enabled mistake. The search uses the current run if
@@ -58,7 +53,7 @@ pub fn cluster_field(lang: Lang, run: &Scenario, current: &SearchParams, choose:
     if examples.is_empty() {
         return html! {};
     }
-    let mut questions = vec![params_for_run(run, current.max_states)];
+    let mut questions = vec![SearchParams { max_states: current.max_states, ..params_for_run(run) }];
     questions.extend(examples.iter().map(|example| params_for_example(example, current.max_states)));
     let onchange = Callback::from(move |event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();

@@ -3,6 +3,7 @@
 mod chaos_entry;
 mod chaos_form;
 mod check;
+mod check_bounds;
 mod check_entry;
 mod check_example;
 mod choice;

@@ -117,7 +117,7 @@ fn rerun_button(
     ask: &Callback<CheckTask>,
 ) -> Html {
     let Checked { asked, allow, .. } = checked.clone();
-    let task = CheckTask::Schedules(SearchParams { asked, from, allow, max_states, guess: None, example: None });
+    let task = CheckTask::Schedules(SearchParams::new(asked, from, allow, max_states));
     let onclick = ask.reform(move |_| task.clone());
     html! { <button type="button" class="button" {onclick}>{words.again}</button> }
 }

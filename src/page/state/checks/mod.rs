@@ -7,7 +7,7 @@ use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
 use paxos_session::scenario::{Bilingual, Checked, CheckedQuestion};
-use paxos_session::{CheckFrom, Example};
+use paxos_session::{CheckFrom, Example, Narrowing};
 use std::rc::Rc;
 
 /// The parameters of an exhaustive search.
@@ -18,11 +18,18 @@ pub struct SearchParams {
     pub from: CheckFrom,
     /// The ballots and faults allowed in addition to the scenario's commands.
     pub allow: SearchBudget,
+    pub narrowing: Narrowing,
     pub max_states: u32,
     /// The user's prediction: true if the property holds or the value can be chosen.
     pub guess: Option<bool>,
     /// An example to search instead of the current run.
     pub example: Option<&'static Example>,
+}
+
+impl SearchParams {
+    pub fn new(asked: CheckedQuestion, from: CheckFrom, allow: SearchBudget, max_states: u32) -> Self {
+        Self { asked, from, allow, narrowing: Narrowing::default(), max_states, guess: None, example: None }
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]

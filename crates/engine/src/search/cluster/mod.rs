@@ -10,6 +10,7 @@ mod goal;
 mod limits;
 mod liveness;
 mod local;
+mod milestone;
 mod normalize;
 mod packed_state;
 mod property_cache;
@@ -27,6 +28,7 @@ pub use self::goal::{GoalCondition, GoalModel, StateDetail};
 pub use self::limits::ScheduleLimits;
 use self::liveness::LivenessProbe;
 use self::local::{OrUnstored, Tables};
+pub use self::milestone::Milestone;
 pub use self::packed_state::PackedState;
 pub use self::property_cache::MAX_QUESTIONS;
 use self::property_cache::PropertyCache;
@@ -371,6 +373,10 @@ impl<P: Protocol> Model for Cluster<P> {
     /// A state is unfinished until a value is chosen or delivered.
     fn is_unfinished(&self, state: &PackedState) -> bool {
         !self.property_cache.is_decided(state.ledger(self.node_count()), &self.tables.ledgers)
+    }
+
+    fn unreached(&self) -> Option<Milestone> {
+        self.unreached_milestone()
     }
 
     fn own_bytes(&self) -> usize {

@@ -49,6 +49,10 @@ impl PropertyCache {
         &self.questions
     }
 
+    pub fn quorums(&self) -> Quorums {
+        self.quorums
+    }
+
     /// Whether any question depends on node state as well as the ledger.
     pub fn depends_on_nodes(&self) -> bool {
         self.of_nodes

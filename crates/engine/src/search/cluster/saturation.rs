@@ -11,7 +11,7 @@
 
 use super::abstraction::Abstraction;
 use super::local::{OrUnstored, Reach, TransitionSummary};
-use super::{Cluster, Move, MoveKind, PackedState, ThreadSafe};
+use super::{Cluster, Milestone, Move, MoveKind, PackedState, ThreadSafe};
 use crate::node::Protocol;
 use crate::search::{Fingerprint, Model, ModelProperty, NeedsWriteAccess, SharedModel, mix};
 use crate::world::{Action, Step};
@@ -256,6 +256,10 @@ impl<P: Protocol> Model for Saturated<P> {
 
     fn is_unfinished(&self, state: &PackedState) -> bool {
         self.cluster.is_unfinished(state)
+    }
+
+    fn unreached(&self) -> Option<Milestone> {
+        self.cluster.unreached()
     }
 
     fn own_bytes(&self) -> usize {

@@ -4,7 +4,8 @@ use crate::scenario::{Expectation, Scenario, ScenarioProtocol, Scheduled, Unplay
 use crate::session::history::any_timeline::AnyState;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::search::{
-    Bounds, Cluster, Coverage, Model, Move, PackedState, Question, Saturated, Search, SearchBudget, SearchVerdict,
+    Bounds, Cluster, Coverage, Milestone, Model, Move, PackedState, Question, Saturated, ScheduleLimits, Search,
+    SearchBudget, SearchVerdict,
 };
 use paxos_engine::sim::{Command, Simulation};
 use paxos_engine::world::{NetworkKind, World};
@@ -21,6 +22,8 @@ pub(crate) trait AnySearch {
     /// Returns the number of states found but not yet expanded.
     fn frontier(&self) -> usize;
     fn verdict(&mut self) -> Option<SearchVerdict<Move>>;
+    /// See [`Model::unreached`].
+    fn unreached(&self) -> Option<Milestone>;
     /// Returns a shortest schedule to a goal, if the search reached it. `goal` is an index into the search's questions.
     fn schedule_to(&mut self, goal: usize) -> Option<Vec<Move>>;
     /// Takes a random walk of limited length through the explored states. Returns the moves and an expectation that
@@ -47,6 +50,7 @@ pub(crate) struct SearchInput<'a> {
     pub state: Option<&'a dyn AnyState>,
     pub requests: Vec<(NodeId, Value)>,
     pub allowance: SearchBudget,
+    pub limits: ScheduleLimits,
     pub questions: Vec<Question>,
 }
 
@@ -102,12 +106,12 @@ struct ClusterSearch<P: ScenarioProtocol, M: Model> {
 }
 
 fn cluster_search<P: ScenarioProtocol>(input: SearchInput<'_>, bounds: Bounds) -> Box<dyn AnySearch> {
-    let SearchInput { scenario, state, requests, allowance, questions } = input;
+    let SearchInput { scenario, state, requests, allowance, limits, questions } = input;
     let config = P::config(&scenario.settings);
     let quorums = P::quorums(&config);
     let here = state.and_then(|state| state.as_any().downcast_ref::<Simulation<P>>());
     let start = here.map_or_else(|| World::new(config, NetworkKind::Set), |state| state.world().clone());
-    let model = Cluster::new(start, requests, quorums, allowance).with_questions(questions);
+    let model = Cluster::new(start, requests, quorums, allowance).with_limits(limits).with_questions(questions);
     // The constant keeps the other protocols' saturated searches out of the download.
     if const { can_saturate::<P>() }
         && let Some(saturated) = saturated(&model, bounds)
@@ -148,6 +152,10 @@ impl<P: ScenarioProtocol, M: ClusterModel<P>> AnySearch for ClusterSearch<P, M> 
             *script = self.search.model_mut().single_moves(std::mem::take(script));
         }
         Some(verdict)
+    }
+
+    fn unreached(&self) -> Option<Milestone> {
+        self.search.model().unreached()
     }
 
     fn schedule_to(&mut self, goal: usize) -> Option<Vec<Move>> {

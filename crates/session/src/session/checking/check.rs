@@ -8,7 +8,7 @@ use crate::scenario::{
     Unplayable, allowance_of,
 };
 use crate::session::branches::branch::Branch;
-use crate::session::{EventKind, EventView, Session, Shortfall};
+use crate::session::{EventKind, EventView, Narrowing, Session, Shortfall};
 use paxos_engine::node::{Canonical, NodeId, Projection, Variant};
 use paxos_engine::search::{
     Bound, Bounds, Coverage, MAX_REQUESTS, Move, Question, SearchBudget, SearchVerdict, collision_chance,
@@ -56,6 +56,7 @@ pub struct SessionCheck {
     from: Option<Moment>,
     subject: u64,
     allow: SearchBudget,
+    narrowing: Narrowing,
     scope: Scope,
     omissions: OnceCell<Vec<Omission>>,
     shortfalls: Vec<Shortfall>,
@@ -187,6 +188,7 @@ impl SessionCheck {
         questions: Vec<Question>,
         allow: SearchBudget,
         bounds: Bounds,
+        narrowing: Narrowing,
     ) -> Result<Self, CheckRefusal> {
         let protocol = run.scenario.settings.protocol;
         if !questions.iter().all(|question| question.is_of(protocol)) {
@@ -209,9 +211,10 @@ impl SessionCheck {
             return Err(CheckRefusal::TooManyProposals(requests.len()));
         }
         let allowance = allowance_of(allow, &run.remaining_commands(from));
-        let asked = questions.clone();
-        let search =
-            new_search(SearchInput { scenario: &scenario, state, requests, allowance, questions: asked }, bounds);
+        let limits = narrowing.limits();
+        let input =
+            SearchInput { scenario: &scenario, state, requests, allowance, limits, questions: questions.clone() };
+        let search = new_search(input, bounds);
         let (subject, scope) = (run.search_digest(from), Scope::new(run, from, &questions, allow));
         Ok(Self {
             search,
@@ -224,6 +227,7 @@ impl SessionCheck {
             from: moment,
             subject,
             allow,
+            narrowing,
             scope,
             omissions: OnceCell::new(),
         })
@@ -283,6 +287,7 @@ impl SessionCheck {
     }
 
     /// Returns the reasons why finding nothing proves too little. Show them with the omissions.
+    /// [`SessionCheck::result`] adds what only the finished search can tell.
     pub fn shortfalls(&self) -> &[Shortfall] {
         &self.shortfalls
     }
@@ -294,6 +299,10 @@ impl SessionCheck {
             let (verdict, collision_chance) = (CheckVerdict::Violated(schedule), collision_chance(covered.distinct));
             // A `checked` line would claim the shortest way.
             return Some(CheckResult { verdict, covered, collision_chance, sample: Vec::new(), kept: None });
+        }
+        if matches!(end, SearchVerdict::Holds | SearchVerdict::HoldsWithin(_)) {
+            let unreached = self.search.unreached().map(Shortfall::Unreached);
+            self.shortfalls.extend(unreached.filter(|unreached| !self.shortfalls.contains(unreached)));
         }
         let goal = self.questions.iter().position(|question| matches!(question, Question::CanChoose(_)));
         let verdict = match end {
@@ -318,6 +327,10 @@ impl SessionCheck {
     }
 
     fn to_checked(&self, verdict: &CheckVerdict, covered: Coverage) -> Option<Checked> {
+        // A `checked` line has no words for the further bounds.
+        if self.narrowing != Narrowing::default() {
+            return None;
+        }
         let asked = match &self.questions[..] {
             [Question::Holds(property)] => CheckedQuestion::Holds(*property),
             [Question::CanChoose(value)] => CheckedQuestion::CanChoose(value.clone()),

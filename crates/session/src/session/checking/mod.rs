@@ -3,12 +3,13 @@
 pub(super) mod any_search;
 pub(super) mod check;
 pub(crate) mod example;
+pub(super) mod narrowing;
 pub(super) mod omission;
 pub(super) mod shortfall;
 pub(super) mod testing;
 mod warnings;
 
-use super::{CheckFrom, CheckRefusal, Omission, Session, SessionCheck, Shortfall};
+use super::{CheckFrom, CheckRefusal, Narrowing, Omission, Session, SessionCheck, Shortfall};
 use crate::chaos::ChaosSearch;
 use crate::scenario::{Checked, MAX_CHECKED, Scenario, requests_of};
 use omission::Scope;
@@ -30,7 +31,22 @@ impl Session {
         allow: SearchBudget,
         bounds: Bounds,
     ) -> Result<SessionCheck, CheckRefusal> {
-        SessionCheck::new(self, from, questions, allow, bounds)
+        SessionCheck::new(self, from, questions, allow, bounds, Narrowing::default())
+    }
+
+    /// Like [`Session::check`], within further bounds.
+    #[doc(hidden)]
+    pub fn narrow_check(
+        &self,
+        from: CheckFrom,
+        questions: Vec<Question>,
+        allow: SearchBudget,
+        bounds: Bounds,
+        narrowing: Narrowing,
+    ) -> Result<SessionCheck, CheckRefusal> {
+        let with_request = narrowing.run_with_request(self, &questions).filter(|_| from == CheckFrom::Start);
+        let narrowing = Narrowing { one_request: with_request.is_some(), ..narrowing };
+        SessionCheck::new(with_request.as_ref().unwrap_or(self), from, questions, allow, bounds, narrowing)
     }
 
     /// Returns the omissions that [`Session::check`] would have with the same arguments.

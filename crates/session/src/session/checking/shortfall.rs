@@ -5,7 +5,7 @@ use crate::chaos::ChaosConfig;
 use crate::scenario::{Scenario, ScriptLine, Statement, allowance_of, requests_of};
 use crate::session::{CheckFrom, Session};
 use paxos_engine::node::{Access, NodeId, Quorums, Value};
-use paxos_engine::search::{Question, SearchBudget};
+use paxos_engine::search::{Milestone, Question, SearchBudget};
 use paxos_engine::sim::Command;
 use paxos_engine::specs::spec::Workload;
 use paxos_engine::specs::{BudgetUnit, ProtocolName};
@@ -27,6 +27,9 @@ pub enum Shortfall {
     Unexercised(Property),
     /// Quorums of these sizes need not intersect among this many nodes.
     Quorums(Quorums, u8),
+    /// No state of the search has reached this event, which a property is about. Only a finished search can tell.
+    #[doc(hidden)]
+    Unreached(Milestone),
 }
 
 impl Shortfall {
@@ -36,6 +39,7 @@ impl Shortfall {
             Self::Lacks(Need::Ballots(_)) => "ballots",
             Self::Lacks(_) | Self::Unexercised(_) => "requests",
             Self::Quorums(..) => "quorums",
+            Self::Unreached(_) => "unreached",
         }
     }
 }
