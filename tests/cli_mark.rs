@@ -176,9 +176,38 @@ fn mark_deals_each_learners_cards_again_and_tallies_the_misconceptions() {
     let list = format!("Name,Link\n{}", rows.join("\n"));
     let json = one_object(&run_cli_with(&["mark", address, "-", "--json"], list.as_bytes()).stdout);
     let outcomes: Vec<_> = (0..6).map(|row| json["marks"][row]["outcome"].clone()).collect();
-    assert_eq!(outcomes, ["solved", "unsolved", "unsolved", "no-link", "broken-link", "changed-task"]);
+    assert_eq!(outcomes, ["solved", "unsolved", "incomplete", "no-link", "broken-link", "changed-task"]);
     assert_eq!([&json["marks"][1]["right"], &json["marks"][2]["right"]], [4, 1]);
     assert_eq!(json["misconceptions"], json!([{"text": "A restart cancels a promise", "learners": 2}]));
     let table = run_cli_with(&["mark", address, "-"], list.as_bytes()).stdout;
     assert!(table.ends_with("    2  A restart cancels a promise\n"), "{table}");
+}
+
+#[test]
+fn mark_points_out_equal_seeds_and_says_which_answers_are_right() {
+    use paxos_presentation::course::practice::Round;
+    let mut round = Round::parse("r1.7.cabde").expect("a round");
+    round.answers = (0..5).map(|index| round.card(index, paxos_playground::i18n::Lang::En).right_answer()).collect();
+    let whole = round.address();
+    round.answers.truncate(4);
+    let list = format!("s01 #{whole}\ns02 #{}\ns03 #course/practice-1/r1.8.cabde", round.address());
+    let run =
+        |options: &[&str]| run_cli_with(&[&["mark", "#course/practice-1", "-"], options].concat(), list.as_bytes());
+    let csv = run(&["--csv"]).stdout;
+    let rows: Vec<_> = csv.lines().collect();
+    assert!(rows[0].ends_with(",email,right_1,right_2,right_3,right_4,right_5"), "{csv}");
+    assert!(rows[1].contains("The same seed as s02.") && rows[1].ends_with(",yes,yes,yes,yes,yes"), "{csv}");
+    assert!(rows[2].contains("The same seed as s01. The round is incomplete") && rows[2].ends_with("yes,"), "{csv}");
+    assert_eq!(run(&[]).stdout.matches("The same seed").count(), 2);
+}
+
+#[test]
+fn mark_takes_the_short_address_of_a_puzzle() {
+    use paxos_playground::{scenario::parse, session::Session};
+    let text = include_str!("../crates/presentation/src/course/puzzles/green-wins.paxos");
+    let run = Session::new(parse(text).expect("a scenario"));
+    let edits = run.parse_moves("lose n1->n2 accept").expect("a move");
+    let list = format!("s01 #{}", run.with_edits(&edits).expect("an edit").hand_in().expect("a link"));
+    let ran = run_cli_with(&["mark", "https://example.org/#course/puzzle-green-wins", "-"], list.as_bytes());
+    assert!(ran.stdout.ends_with("1 of 1 solved it\n"), "{ran:?}");
 }

@@ -13,8 +13,11 @@ use encoding_rs::Encoding;
 use paxos_playground::chaos::TEST_SEED;
 use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
 use paxos_playground::i18n::Lang;
+use paxos_playground::scenario::parse;
+use paxos_playground::session::Session;
 use paxos_presentation::course::mark::MAX_SEEDS;
 use paxos_presentation::course::practice::Deck;
+use paxos_presentation::course::text_of_address;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::{OsStr, OsString};
@@ -56,7 +59,7 @@ const SOLVED_COLUMN: usize = 1;
 #[derive(Args)]
 #[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS]))]
 pub struct MarkArgs {
-    /// Your scenario, or the link that you handed out
+    /// Your scenario, or the link or course address that you handed out
     #[arg(value_hint = ValueHint::FilePath)]
     task: OsString,
     /// A list with a name and a link in each row; - reads stdin
@@ -83,7 +86,7 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
     if args.task == STDIN && args.answers == STDIN {
         return Err(CliError::general("TASK and ANSWERS cannot both come from stdin."));
     }
-    let is_task = |file: &OsStr| input::is_scenario(file) || file.to_str().and_then(Deck::of_address).is_some();
+    let is_task = |file: &OsStr| input::is_scenario(file) || file.to_str().is_some_and(|it| it.contains("#course/"));
     if is_task(&args.answers) && !is_task(&args.task) {
         let command = tips::edited_command(&[(&args.task, &args.answers), (&args.answers, &args.task)]);
         return Err(CliError::general(&format!("the task comes first, and then the class list: {command}")));
@@ -97,7 +100,8 @@ pub fn main(args: &MarkArgs) -> Result<CliOutcome, CliError> {
         ClassFile::Text(text) => read_class_list(&text).map(|rows| mark_rows(&marker, &rows)),
         ClassFile::Workbook(sheets) => learners_by_sheet(&marker, &name, &sheets).map(|all| mark_sheets(&marker, &all)),
     };
-    let marks: Vec<Mark> = marks.map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))?;
+    let mut marks: Vec<Mark> = marks.map_err(|error| CliError(format!("{name}: {}", error.text(Lang::En))))?;
+    marker.note_equal_seeds(&mut marks);
     match (args.json, args.csv) {
         (true, _) => output::print_object(&to_json(&marker, &marks)),
         (_, true) => output::write(to_csv(&marker, &marks).as_bytes()),
@@ -124,6 +128,11 @@ fn mark_rows(marker: &ClassMarker, rows: &[Submission]) -> Vec<Mark> {
 fn read_task(file: &OsStr) -> Result<ClassMarker, CliError> {
     if let Some(deck) = file.to_str().and_then(Deck::of_address) {
         return Ok(ClassMarker::of_practice(deck, Lang::En));
+    }
+    if let Some((address, text)) = file.to_str().and_then(|address| Some((address, text_of_address(address)?))) {
+        let task = Session::new(parse(text).expect("the course's texts are valid"));
+        return ClassMarker::new(&task, Lang::En)
+            .map_err(|error| CliError(format!("{address}: {}", error.text(Lang::En))));
     }
     let input = input::read(file)?;
     let mut tasks = input.scenarios.iter().filter(|one| one.scenario.is_exercise() || one.scenario.has_questions());

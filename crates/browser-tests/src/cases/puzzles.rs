@@ -17,6 +17,7 @@ pub const CASES: &[Case] = cases![
     a_drag_sets_the_length_of_a_delay,
     a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back,
     an_author_tries_a_puzzle_without_changing_its_text,
+    an_impossible_puzzle_with_markup_is_answered_by_link,
     a_frame_plays_a_puzzle,
     each_puzzle_is_solved_by_touch,
     each_puzzle_is_solved_by_keys,
@@ -127,6 +128,23 @@ async fn a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back(fixture: Fixtu
     follow(&fixture, link.as_str().unwrap_or_default()).await?.says("Solved.").await?;
     fixture.expect_no_errors(&solver).await?;
     fixture.expect_no_errors(&sender).await
+}
+
+async fn an_impossible_puzzle_with_markup_is_answered_by_link(fixture: Fixture) -> Result<()> {
+    let page = fixture.open("index.html").await?;
+    let text = "paxos 1\nabout \"A **rule**.\"\nask \"Choose **green**.\" drops 1 impossible\npropose n1 \"blue\"\n\
+        at 200 expect chosen \"green\"\n";
+    super::input::open_text(&page, text).await?;
+    page.until(
+        "the goal and the rules have bold parts",
+        "return document.querySelector('#puzzle-goal b') && document.querySelector('.puzzle-rules p b') && true",
+    )
+    .await?;
+    page.click("button", starts_with("It can")).await?;
+    page.script("navigator.clipboard.writeText = async (text) => { window.copied = text }", vec![]).await?;
+    page.click("button", "Send your answer").await?;
+    page.until("the link is copied", "return window.copied?.includes('#p1.')").await?;
+    fixture.expect_no_errors(&page).await
 }
 
 const WRITTEN: &str =

@@ -40,7 +40,7 @@ const EVENT_FACTOR: usize = 4;
 #[non_exhaustive]
 pub enum MarkError {
     NothingAsked,
-    /// The exercise says `moves none`, so no link can solve it.
+    /// The exercise says `moves none`, so no link can solve it. An impossible puzzle can be marked.
     Unsolvable,
     Flawed(Flaw),
     ListTooLarge,
@@ -77,6 +77,9 @@ pub enum Outcome {
     TooLong,
     /// The code could not be tested, because it left *Test* too few runs that count.
     TooSlow,
+    /// A round of practice lacks some of its answers.
+    #[doc(hidden)]
+    Incomplete,
 }
 
 impl Outcome {
@@ -92,6 +95,7 @@ impl Outcome {
             Self::RefusedMove => "refused-move",
             Self::TooLong => "too-long",
             Self::TooSlow => "too-slow",
+            Self::Incomplete => "incomplete",
         }
     }
 }
@@ -165,6 +169,7 @@ impl ClassMarker {
             return Err(MarkError::Flawed(flaw));
         }
         let moves_allowed = match review.untouched {
+            Some(exercise) if handout.is_puzzle() => exercise.moves_allowed,
             Some(exercise) => Some(exercise.moves_allowed.ok_or(MarkError::Unsolvable)?),
             None if review.questions.is_empty() && !code::is_code_task(&handout) => {
                 return Err(MarkError::NothingAsked);
@@ -187,7 +192,7 @@ impl ClassMarker {
         if self.deck.is_some() { CARDS_IN_ROUND } else { self.questions.len() }
     }
 
-    /// Returns the `N` of `moves N`, or `None` if the scenario has no exercise.
+    /// Returns the `N` of `moves N`, or `None` if the scenario has no exercise, or is an impossible puzzle.
     pub fn moves_allowed(&self) -> Option<u32> {
         self.moves_allowed
     }
@@ -274,12 +279,16 @@ impl ClassMarker {
 
     fn judge(&self, link: RunLink, mut mark: Mark) -> Result<Mark, Rejection> {
         self.check_settings(&link.scenario.settings)?;
+        let says_impossible = link.scenario.is_answered_impossible();
         let mut branch = LinkedBranch::open(&link, self.max_events).map_err(|error| self.rejection(error))?;
         let submitted = Scenario { body: branch.lines(), ..Scenario::new(link.scenario.settings) };
         self.check_body(&submitted)?;
         let mut notes = self.judge_answers(&submitted, &mut mark)?;
         if let Some(allowed) = self.moves_allowed {
             notes.extend(self.judge_moves(&mut branch, allowed, &mut mark)?);
+        } else if self.handout.is_puzzle() && !says_impossible {
+            mark.outcome = Outcome::Unsolved;
+            notes.push(self.words().not_called_impossible.to_owned());
         }
         Ok(Mark { note: notes.join(self.lang.pick(" ", "")), ..mark })
     }
@@ -307,6 +316,7 @@ impl ClassMarker {
             return link.scenario.settings.code() == self.handout.settings.code();
         }
         let has_answer = QuestionLines::all(link.scenario.body.iter()).iter().any(|question| question.pick().is_some());
+        let has_answer = has_answer || link.scenario.is_answered_impossible();
         link.branch == 0 && !has_answer && link.scenario.commands().eq(self.handout.commands())
     }
 

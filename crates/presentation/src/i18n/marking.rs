@@ -30,6 +30,8 @@ catalogue! {
         with_seed: "With seed {seed}: {why}" | "种子 {seed}：{why}",
         found_nothing: "No failure in {runs} runs." | "{runs} 次运行均未出错。",
         too_slow: "The code could not be tested. {why}" | "无法测试这段代码。{why}",
+        not_called_impossible: "This puzzle can’t be done, and the link does not say so." | "这道谜题无解，而链接没有给出这个答案。",
+        same_seed: "The same seed as {name}{count:| and 1 other| and # others}." | "与 {name}{count:| 及另外 1 人| 及另外 # 人}的种子相同。",
         fewer_moves: "Fewer moves would do." | "还可以用更少的操作完成。",
     }
 }
@@ -90,6 +92,7 @@ catalogue! {
         same_link: "Same link as {name}" | "与 {name} 的链接相同",
         same_link_and_more: "Same link as {name} and {count:1 other|# others}" | "与 {name} 及另外 {count} 人的链接相同",
         same_link_about: "The same answers and moves give the same link, so equal links don’t prove copying." | "相同的作答和操作会得到相同的链接，所以链接相同并不能证明抄袭。",
+        same_seed_about: "Your link deals each learner a random seed. Rows with the same seed have played the same round, so one link probably comes from the other." | "你的链接会给每名学生一个随机种子。种子相同的几行做的是同一轮卡片，其中的链接很可能来自别人。",
         right_answer: "right answer" | "正确答案",
         no_answer: "No answer" | "未作答",
     }

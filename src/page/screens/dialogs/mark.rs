@@ -77,6 +77,9 @@ impl Marking {
                 return;
             }
             marks.push(mark);
+            if marks.len() == self.list.len() {
+                self.marker.note_equal_seeds(&mut marks);
+            }
         }
     }
 

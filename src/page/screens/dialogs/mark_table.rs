@@ -2,7 +2,7 @@
 
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
-use paxos_presentation::course::mark::overview::{SameLink, Tally, same_links};
+use paxos_presentation::course::mark::overview::{SameLink, Tally, same_links, same_seeds};
 use paxos_presentation::course::mark::{ClassMarker, Mark};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::marking::MarkDialogWords;
@@ -11,7 +11,14 @@ use yew::{Html, html};
 pub fn marks_and_tallies(words: &'static MarkDialogWords, marker: &ClassMarker, marks: &[Mark]) -> Html {
     let scores = [(marker.question_count() > 0).then_some(words.answers), marker.moves_allowed().map(|_| words.moves)];
     let titles = [words.name, words.solved].into_iter().chain(scores.into_iter().flatten()).chain([words.note]);
-    let (same, page) = (same_links(marks), platform::full_page_url());
+    let page = platform::full_page_url();
+    // The notes of a round already name the rows with its seed.
+    let (same, has_same, same_about) = if marker.is_practice() {
+        (vec![None; marks.len()], same_seeds(marks).iter().any(Option::is_some), words.same_seed_about)
+    } else {
+        let same = same_links(marks);
+        (same.clone(), same.iter().any(Option::is_some), words.same_link_about)
+    };
     let row = |(mark, same): (&Mark, &Option<SameLink>)| {
         let (class, verdict) = if mark.is_solved() { ("marking-yes", words.yes) } else { ("marking-no", words.no) };
         html! {
@@ -32,7 +39,7 @@ pub fn marks_and_tallies(words: &'static MarkDialogWords, marker: &ClassMarker, 
             }
             <p class="dim">
                 {words.open_about}{" "}
-                if same.iter().any(Option::is_some) { {words.same_link_about} }
+                if has_same { {same_about} }
             </p>
             <table aria-label={words.marks}>
                 <thead><tr>{for titles.map(|title| html! { <th scope="col">{title}</th> })}</tr></thead>

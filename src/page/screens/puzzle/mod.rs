@@ -17,7 +17,7 @@ use crate::page::panels::flow::{Board, FlowPicture, FlowRun, Request};
 use crate::page::state::model::Shared;
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::values::colored;
+use crate::page::widgets::markup::{authored_in_puzzle, authored_without_terms};
 use coach::{Coach, use_coach};
 use paxos_presentation::i18n::puzzles::{PuzzleLabels, edits_left};
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
@@ -88,7 +88,7 @@ fn heading(controller: &RunController, page: &PageState, puzzle: &PuzzleView) ->
     };
     html! {
         <div class="puzzle-head">
-            <h2 id="puzzle-goal" tabindex="-1">{colored(&controller.read(ask).unwrap_or_default(), &colors)}</h2>
+            <h2 id="puzzle-goal" tabindex="-1">{authored_in_puzzle(&controller.read(ask).unwrap_or_default(), &colors)}</h2>
             <ul class="puzzle-budget">{for puzzle.budget.kinds().map(tally)}</ul>
         </div>
     }
@@ -96,10 +96,10 @@ fn heading(controller: &RunController, page: &PageState, puzzle: &PuzzleView) ->
 
 fn rules(page: &PageState) -> Html {
     let words = PuzzleLabels::of(page.lang);
-    let text = bilingual(page.lang, &page.shown.facts.about).unwrap_or(words.plain_rules).to_owned();
+    let text = bilingual(page.lang, &page.shown.facts.about).unwrap_or(words.plain_rules);
     html! {
         <section class="dock puzzle-rules" id="dock" aria-label={words.rules}>
-            <b class="dock-name">{words.rules}</b><p tabindex="0">{text}</p>
+            <b class="dock-name">{words.rules}</b><p tabindex="0">{authored_without_terms(text)}</p>
         </section>
     }
 }

@@ -7,7 +7,7 @@ use crate::page::effects::RunController;
 use crate::page::state::route::{CourseScreen, Link};
 use crate::page::state::run::ExerciseAction;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::values::colored;
+use crate::page::widgets::markup::authored_in_puzzle;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::exercise::ExerciseWords;
@@ -59,7 +59,7 @@ pub(super) fn Status(props: &StatusProps) -> Html {
             }
             <p id="puzzle-words" role="status" aria-busy={is_searching.to_string()}>
                 if let Some(verdict) = verdict { <b>{verdict}</b>{" "} }
-                {colored(&text, &colors)}
+                {authored_in_puzzle(&text, &colors)}
                 if is_searching { {" "}<progress aria-labelledby="puzzle-words"></progress> }
                 if standing.is_won() { {props.lesson_link()} }
                 if standing == Standing::Impossible {
@@ -193,16 +193,18 @@ impl StatusProps {
         }
     }
 
-    /// Returns a callback that copies the address of a screen, or else the link to the run with its edits.
+    /// Returns a callback that copies the address of a screen, or else the link with the user's answer.
     fn copies(
         &self,
         screen: Option<CourseScreen>,
         report: UseStateSetter<Option<HandInOutcome>>,
     ) -> Callback<MouseEvent> {
+        let is_impossible = self.coach.standing == Standing::Impossible;
+        let hand_in = if is_impossible { Session::hand_in_impossible } else { Session::hand_in };
         self.controller.callback(move |controller| {
             let address = screen.map(|screen| screen.href().split_off(1));
             let report = report.clone();
-            let fragment = address.or_else(|| controller.read(Session::hand_in).ok());
+            let fragment = address.or_else(|| controller.read(hand_in).ok());
             copy_fragment(fragment, Callback::from(move |outcome| report.set(Some(outcome))));
         })
     }
@@ -215,11 +217,9 @@ impl StatusProps {
             return html! {
                 <>
                     <button type="button" class="button" onclick={self.wish(true, |_, _| Wishes::default())}>{icon(Icon::Undo)}{words.again}</button>
-                    if self.puzzle.is_solved {
-                        <button type="button" id={WAY_ON} class="button primary" aria-describedby="puzzle-words" onclick={copy}>
-                            {icon(Icon::Share)}{words.send_back}
-                        </button>
-                    }
+                    <button type="button" id={WAY_ON} class="button primary" aria-describedby="puzzle-words" onclick={copy}>
+                        {icon(Icon::Share)}{if self.puzzle.is_solved { words.send_back } else { words.send_answer }}
+                    </button>
                 </>
             };
         };

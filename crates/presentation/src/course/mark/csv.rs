@@ -31,6 +31,14 @@ pub fn to_csv(marker: &ClassMarker, marks: &[Mark]) -> String {
     if marks.iter().any(|mark| mark.id.is_some()) {
         column("id", &|mark| mark.id.clone().unwrap_or_default());
     }
+    // These come last, so that the released columns keep their places.
+    for index in 0..marker.question_count() {
+        let verdict = |mark: &Mark| match mark.answers.get(index) {
+            Some(Some((_, is_right))) => if *is_right { "yes" } else { "no" }.to_owned(),
+            _ => String::new(),
+        };
+        column(&format!("right_{}", index + 1), &verdict);
+    }
     rows.iter().map(|row| row.join(",") + "\r\n").collect()
 }
 

@@ -1,6 +1,7 @@
 //! What a teacher learns from comparing the marks of a class.
 
 use super::{ClassMarker, Mark};
+use crate::course::practice::Round;
 use std::collections::BTreeMap;
 
 /// How a class answered one question.
@@ -47,17 +48,27 @@ pub struct SameLink {
 
 /// For each mark, finds another row with the same link. Ignores links without a move or an answer.
 pub fn same_links(marks: &[Mark]) -> Vec<Option<SameLink>> {
+    same_keys(marks, |mark| mark.attempt.clone())
+}
+
+/// For each mark of a round, finds another row with the same seed, whatever its answers are.
+pub fn same_seeds(marks: &[Mark]) -> Vec<Option<SameLink>> {
+    same_keys(marks, |mark| Some(Round::parse(mark.attempt.as_ref()?.rsplit_once('/')?.1)?.seed().to_string()))
+}
+
+fn same_keys(marks: &[Mark], key: fn(&Mark) -> Option<String>) -> Vec<Option<SameLink>> {
+    let keys: Vec<_> = marks.iter().map(key).collect();
     let mut rows: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (row, mark) in marks.iter().enumerate() {
-        if let Some(link) = &mark.attempt {
-            rows.entry(link).or_default().push(row);
+    for (row, key) in keys.iter().enumerate() {
+        if let Some(key) = key {
+            rows.entry(key).or_default().push(row);
         }
     }
-    let others = |(own, mark): (usize, &Mark)| {
-        let same = &rows[mark.attempt.as_deref()?];
+    let others = |(own, key): (usize, &Option<String>)| {
+        let same = &rows[key.as_deref()?];
         Some(SameLink { row: *same.iter().find(|row| **row != own)?, more: same.len() - 2 })
     };
-    marks.iter().enumerate().map(others).collect()
+    keys.iter().enumerate().map(others).collect()
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Marks rounds of practice. A link holds a seed and the answers, so the cards are dealt again to judge them.
 
-use super::overview::{AnswerCount, Tally};
+use super::overview::{AnswerCount, SameLink, Tally, same_seeds};
 use super::{ClassMarker, Mark, Outcome, Rejection, Submission};
 use crate::course::practice::{Answer, CARDS_IN_ROUND, Card, Deck, Round};
 use crate::i18n::Lang;
@@ -42,11 +42,29 @@ impl ClassMarker {
             let note = fill(words.quoted, &[("text", text)]);
             notes.extend((!notes.contains(&note)).then_some(note));
         }
-        notes.extend((cards.len() < CARDS_IN_ROUND).then(|| fill(words.unfinished, &[("count", &cards.len())])));
         mark.answers.resize(CARDS_IN_ROUND, None);
         mark.outcome = if notes.is_empty() { Outcome::Solved } else { Outcome::Unsolved };
+        if cards.len() < CARDS_IN_ROUND {
+            notes.insert(0, fill(words.unfinished, &[("count", &cards.len()), ("all", &CARDS_IN_ROUND)]));
+            mark.outcome = Outcome::Incomplete;
+        }
         mark.attempt = (!cards.is_empty()).then(|| round.address());
         Ok(Mark { note: notes.join(self.lang.pick(" ", "")), ..mark })
+    }
+
+    #[doc(hidden)]
+    pub fn is_practice(&self) -> bool {
+        self.deck.is_some()
+    }
+
+    /// Adds a note to each round that has another row's seed.
+    #[doc(hidden)]
+    pub fn note_equal_seeds(&self, marks: &mut [Mark]) {
+        for (row, same) in same_seeds(marks).into_iter().enumerate() {
+            let Some(SameLink { row: other, more }) = same else { continue };
+            let note = fill(self.words().same_seed, &[("name", &marks[other].learner()), ("count", &more)]);
+            marks[row].note = [note, marks[row].note.clone()].join(self.lang.pick(" ", "")).trim_end().to_owned();
+        }
     }
 
     /// Counts the learners whose answers fit each misconception, the most common first. Returns `None` unless the task
