@@ -92,6 +92,10 @@ fn markup(text: &str) -> String {
     inlines(text).into_iter().map(piece).collect()
 }
 
+fn further_rules(lesson: &Lesson, lang: Lang) -> String {
+    lesson.further_rules().map(|rule| format!("<p>{}</p>\n", escaped(rule.get(lang)))).collect()
+}
+
 fn subtitle(lesson: &Lesson, lang: Lang) -> String {
     format!("<span class=\"subtitle\">{}</span>", escaped(lesson.subtitle.get(lang)))
 }
@@ -159,7 +163,7 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang, figure: &str)
     let body = format!(
         "<h1>{title} {subtitle}</h1>\n<p class=\"lead\">{about}</p>\n\
          {figure}\
-         <h2>{steps}</h2>\n{story}<p class=\"takeaway\">{takeaway}</p>\n\
+         <h2>{steps}</h2>\n{story}<p class=\"takeaway\">{takeaway}</p>\n{rules}\
          <p class=\"onwards\"><a href=\"{root}#course/{id}\">{in_course}</a>{next}</p>\n",
         title = escaped(title),
         subtitle = subtitle(played.lesson, lang),
@@ -167,6 +171,7 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang, figure: &str)
         steps = lang.pick("Step by step", "逐步回顾"),
         story = story(played, lang),
         takeaway = escaped(played.lesson.takeaway.get(lang)),
+        rules = further_rules(played.lesson, lang),
         in_course = lang.pick("Open this lesson in the course", "在课程中打开本课"),
         next = next.unwrap_or_default(),
     );

@@ -13,3 +13,4 @@ mod lab;
 mod marking;
 mod practice;
 mod puzzles;
+mod rules;

@@ -109,3 +109,15 @@ fn a_link_earns_a_mark_only_by_its_edits() {
     assert_eq!(mark(rewritten("at 90 propose", "at 20 propose")).0, Outcome::RefusedMove);
     assert_eq!(mark(rewritten("expect chosen \"green\"", "")).0, Outcome::ChangedTask);
 }
+
+#[test]
+fn an_impossible_puzzle_is_solved_by_saying_so() {
+    let outcomes = |id: &str| {
+        let run = Session::new(scenario(named(id)));
+        let marker = ClassMarker::new(&run, Lang::En).expect("a task");
+        let outcome = |link: String| marker.mark(&read_class_list(&link).expect("a list")[0]).outcome;
+        [run.hand_in_impossible(), run.hand_in()].map(|link| outcome(link.expect("a link")))
+    };
+    assert_eq!(outcomes("overturn"), [Outcome::Solved, Outcome::Unsolved]);
+    assert_eq!(outcomes("green-wins"), [Outcome::Unsolved; 2]);
+}

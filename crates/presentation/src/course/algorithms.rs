@@ -1,14 +1,16 @@
 //! Each chapter's algorithm, short enough for one screen.
 
 use super::{Algorithm, Rule, Translated};
+use crate::i18n::rules::quoting;
 
 macro_rules! algorithm {
-    ($en:literal | $zh:literal: $($when_en:literal | $when_zh:literal => $then_en:literal | $then_zh:literal;)*) => {
+    ($en:literal | $zh:literal: $($when_en:literal | $when_zh:literal
+        => $($rule:ident)* $($then_en:literal | $then_zh:literal)?;)*) => {
         Algorithm {
             title: Translated { en: $en, zh: $zh },
             rules: &[$(Rule {
                 when: Translated { en: $when_en, zh: $when_zh },
-                then: Translated { en: $then_en, zh: $then_zh },
+                then: quoting!($($rule)* $($then_en | $then_zh)?),
             }),*],
         }
     };
@@ -22,23 +24,23 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "It picks a ballot that nobody has used, higher than any it has seen, and sends “prepare” to all acceptors."
                 | "它选一个从未用过、且高于所见全部编号的提案编号，向所有接受者发出“准备请求”。";
             "An acceptor gets “prepare”" | "接受者收到“准备请求”"
-                => "If the ballot is higher than any it has promised, it saves the promise to disk, then answers with its latest vote."
-                | "如果编号高于它承诺过的所有编号，它先把承诺写入磁盘，再答复，并报告自己最近的投票。";
+                => PROMISE "It saves the promise first."
+                | "答复之前，它先把承诺写入磁盘。";
             "A majority promises this ballot" | "多数派对这个编号作出承诺"
-                => "The proposer sends “accept” with one value: that of the highest reported ballot, or its own if no vote was reported."
-                | "提案者发出“接受请求”，只带一个值：报告中编号最高的那一票的值；没有人报告投票，才用自己的值。";
+                => ADOPT "Otherwise it takes its own. It sends “accept”."
+                | "否则就用自己的值。然后它发出“接受请求”。";
             "An acceptor gets “accept”" | "接受者收到“接受请求”"
-                => "Unless it has promised a higher ballot, it saves the vote to disk, raises its promise to this ballot, then answers."
-                | "只要没承诺过更高的编号，它就把投票写入磁盘，把承诺提高到这个编号，然后答复。";
+                => VOTE "It saves the vote and raises its promise first."
+                | "答复之前，它先保存投票，并提高承诺。";
             "A majority votes in one ballot" | "多数派在同一编号下投票"
-                => "The value is chosen for good. The proposer learns this from the answers and tells the others."
-                | "这个值就被选定了，不会再变。提案者从答复中获知此事，再通知其他服务器。";
+                => CHOSEN "The proposer tells the others."
+                | "提案者随后通知其他服务器。";
             "A ballot is refused or times out" | "提案被拒绝或超时"
                 => "The proposer starts again with a higher ballot. Random waits keep two proposers from blocking each other forever."
                 | "提案者用更高的编号重新开始。随机等待可以避免两个提案者一直互相打断。";
             "A server restarts" | "服务器重启"
-                => "It reads its promise and its vote from disk, and stays bound by both. It never starts the same ballot twice."
-                | "它从磁盘读回承诺和投票，并继续遵守。同一个提案编号，它绝不发起第二次。";
+                => REMEMBER "It never reuses a ballot."
+                | "它绝不重复使用提案编号。";
         ],
         2 => algorithm!["Multi-Paxos on one screen" | "一屏看懂 Multi-Paxos":
             "The heartbeats stop" | "心跳停止"
@@ -57,39 +59,36 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "It refuses a ballot below its promise, and that leader steps down. Otherwise it saves the promise and vote, then answers."
                 | "编号低于已有的承诺就拒绝，对方随即退位；否则先把承诺和投票写入磁盘，再答复。";
             "A majority votes in one ballot" | "多数派在同一编号下投票"
-                => "That slot’s command is chosen. Servers apply chosen commands in slot order, and then the leader replies to the client."
-                | "该槽位的命令就被选定了。服务器按槽位顺序执行已选定的命令，之后领导者答复客户端。";
+                => CHOSEN "Servers apply commands in slot order."
+                | "服务器按槽位顺序执行命令。";
             "A client gets no reply" | "客户端没有收到答复"
                 => "It retries with the same request number. The servers apply each request only once, and repeat the saved reply."
                 | "它用同一个请求序号重试。每个请求服务器只执行一次，重试得到的是保存下来的答复。";
         ],
         3 => algorithm!["Raft on one screen" | "一屏看懂 Raft":
             "A message has another term" | "消息的任期与自己的不同"
-                => "If that term is higher, the server saves it to disk and becomes a follower. If it is lower, the server refuses the message."
-                | "任期更高，服务器就把它写入磁盘，成为跟随者；任期更低，就拒绝这条消息。";
+                => OLD_TERM "It saves a higher term to disk, and becomes a follower."
+                | "遇到更高的任期，它就写入磁盘，成为跟随者。";
             "The leader’s heartbeats stop" | "领导者的心跳停止"
                 => "After a random timeout, a server starts the next term, saves a vote for itself and asks the others for votes."
                 | "随机的选举超时一到，服务器发起下一个任期，把投给自己的一票写入磁盘，再请求选票。";
             "A candidate asks for a vote" | "候选者请求选票"
-                => "A server votes once per term, saving the vote first. It refuses a log behind its own: compare last terms, then lengths."
-                | "每个任期只投一票，先写入磁盘再答复。对方日志比自己的旧就拒绝：先比最后条目的任期，再比长度。";
-            "A majority votes in this term" | "多数派在本任期投来选票"
+                => ONE_VOTE UP_TO_DATE;
+            "A majority votes for it in this term" | "多数派在本任期投来选票"
                 => "The candidate leads. It adds a no-op, then commands, and sends appends that name the previous entry’s slot and term."
                 | "候选者成为领导者。它先写空操作，再写命令，并发出追加请求，注明前一个条目的槽位和任期。";
             "The previous entry doesn’t match" | "前一个条目对不上"
-                => "The follower rejects the append. The leader steps back and sends earlier entries until the logs match."
-                | "跟随者拒绝追加请求。领导者往回退，改发更早的条目，直到双方的日志相符。";
+                => LOG_CHECK "The leader steps back until the logs match."
+                | "领导者往回退，直到双方的日志相符。";
             "The previous entry matches" | "前一个条目对得上"
-                => "If an entry conflicts, the follower deletes it and all after it. It saves the entries that it lacks, then answers."
-                | "如果有条目冲突，跟随者删除它及其后的所有条目。它把缺少的条目写入磁盘，然后答复。";
+                => CONFLICT "It saves what it lacks, then answers."
+                | "它把缺少的条目写入磁盘，然后答复。";
             "A majority has stored an entry" | "多数派保存了某个条目"
-                => "If it is from the leader’s current term, it is committed, with all before it. Servers apply committed entries in order."
-                | "如果它来自领导者当前的任期，它和之前的所有条目就都已提交。服务器按顺序执行已提交的条目。";
+                => OWN_TERM;
         ],
         4 => algorithm!["Zab on one screen" | "一屏看懂 Zab":
             "The servers have no leader" | "没有领导者"
-                => "A majority elects its server with the newest history: compare epochs, then last zxids, then server numbers."
-                | "多数派选出其中历史最新的服务器：先比纪元，再比最后的 zxid，最后比服务器序号。";
+                => NEWEST_HISTORY;
             "A leader is elected" | "领导者当选"
                 => "It picks an epoch above all that a majority has accepted. A majority saves that epoch and refuses older ones from then on."
                 | "它选一个新纪元，高于某个多数派接受过的所有纪元。多数派把它写入磁盘，从此拒绝更旧的纪元。";
@@ -103,8 +102,8 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "It assigns the next zxid and sends PROPOSAL. Followers in its epoch save the writes to disk in order, then answer ACK."
                 | "它分配下一个 zxid，发出 PROPOSAL。本纪元的跟随者按顺序把写入存到磁盘，再回答 ACK。";
             "A majority has saved a write" | "多数派保存了一次写入"
-                => "Once all earlier writes are committed, the leader sends COMMIT. Every server applies the writes in zxid order."
-                | "等更早的写入都已提交，领导者就发出 COMMIT。每台服务器按 zxid 的顺序执行写入。";
+                => COMMITS_WRITE "Every server applies the writes in zxid order."
+                | "每台服务器按 zxid 的顺序执行写入。";
             "The pings stop" | "ping 中断"
                 => "A leader without a majority steps down. A follower without a leader looks for one, and must copy its history to rejoin."
                 | "联系不上多数派的领导者退位。失去领导者的跟随者重新寻找领导者，先同步它的历史才能加入。";
@@ -114,8 +113,8 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "Its server forwards the write to the leader, which puts all writes in one order. The reply comes after Zab commits it."
                 | "它的服务器把写入转给领导者，领导者给所有写入排出唯一的顺序。Zab 提交之后，客户端才得到答复。";
             "A client reads" | "客户端读取"
-                => "Its server answers from its own copy. The value can be stale, but never older than what this session has seen or written."
-                | "它的服务器用自己的副本答复。值可能是旧的，但不会比本会话见过或写过的更旧。";
+                => LOCAL_READ "It is never older than what this session has seen or written."
+                | "但它不会比本会话见过或写过的更旧。";
             "A client sends sync" | "客户端发送 sync"
                 => "Its server catches up with its leader first. If that leader has been replaced without noticing, a read can still be stale."
                 | "它的服务器先追上自己的领导者。如果这个领导者已被取代却不知情，读到的仍可能是旧值。";
@@ -126,8 +125,8 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "The leader expires the session of the silent client, and ZooKeeper deletes that session’s ephemeral znodes."
                 | "领导者宣布这个沉默的客户端的会话过期，ZooKeeper 删除该会话的临时 znode。";
             "The connection is lost" | "连接丢失"
-                => "An unanswered write may or may not have happened. The client reconnects, and must sync and check before it retries."
-                | "没有得到答复的写入可能成功，也可能没有。客户端重新连接，重试之前必须先 sync，再检查。";
+                => CONNECTION_LOSS "The client reconnects, and must sync and check before it retries."
+                | "客户端重新连接，重试之前必须先 sync，再检查。";
             "A write names a version" | "写入带有版本号"
                 => "It succeeds only if the znode still has that version. Otherwise the client reads again and retries."
                 | "只有 znode 仍是这个版本，写入才会成功；否则客户端重新读取，再重试。";
@@ -172,8 +171,8 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 => "It needs no round trip, but relies on clocks: it must stop before the followers’ promises run out."
                 | "读取不需要往返，但要依赖时钟。它必须在跟随者的承诺到期之前停止这样做。";
             "A read must be linearizable" | "读取必须线性一致"
-                => "Without a lease, the leader first confirms that a majority still follows it. Its answer includes every committed write."
-                | "没有租约时，领导者要先确认多数派仍跟随自己。它的答复要包含所有已提交的写入。";
+                => "Without a lease, the leader commits in its term, and confirms that a majority still follows it. Its answer includes every committed write."
+                | "没有租约时，领导者要先在本任期提交过条目，再确认多数派仍跟随自己。它的答复要包含所有已提交的写入。";
         ],
     }
 }

@@ -19,6 +19,7 @@ pub use levels::{Level, LevelChapter, level_chapters, levels};
 pub use outline::{chapters, short_paths};
 
 use crate::i18n::Lang;
+use crate::i18n::rules;
 use paxos_session::scenario::PATH;
 
 /// A text in English and Chinese.
@@ -125,6 +126,13 @@ impl Lesson {
         self.hint.is_some()
     }
 
+    /// Returns the rules that the lesson teaches, apart from those that its takeaway quotes.
+    #[doc(hidden)]
+    pub fn further_rules(&self) -> impl Iterator<Item = Translated> {
+        let own = rules::ALL.iter().filter(|rule| rule.lesson.id == self.id);
+        own.filter(|rule| !self.takeaway.en.contains(rule.en)).map(|rule| Translated { en: rule.en, zh: rule.zh })
+    }
+
     /// Returns the name of the step in [`PATH`] whose stored progress counts for this lesson.
     pub fn inherits(&self) -> Option<&'static str> {
         Some(PATH.get(self.path_step?)?.name)
@@ -162,6 +170,20 @@ pub fn lessons() -> impl Iterator<Item = &'static Lesson> {
 /// Returns all exercises in course order.
 pub fn exercises() -> impl Iterator<Item = &'static Task> {
     chapters().iter().flat_map(Chapter::exercises)
+}
+
+/// Returns the scenario of the puzzle, lesson, exercise, quiz question or level that a link such as
+/// `https://example.org/#course/puzzle-green-wins` opens.
+pub fn text_of_address(address: &str) -> Option<&'static str> {
+    let (_, rest) = address.trim().split_once("#course/")?;
+    let id = rest.split('/').next()?;
+    if let Some(puzzle) = puzzles::PUZZLES.iter().find(|puzzle| id.strip_prefix("puzzle-") == Some(puzzle.id)) {
+        return Some(puzzle.text());
+    }
+    let tasks = exercises().chain(quiz()).map(|task| (task.id, task.text));
+    let levels = levels().iter().map(|level| (level.id, level.text));
+    let mut all = lessons().map(|lesson| (lesson.id, lesson.text)).chain(tasks).chain(levels);
+    all.find(|(other, _)| *other == id).map(|(_, text)| text)
 }
 
 /// Returns the questions of the final quiz.

@@ -1,6 +1,7 @@
 //! The chapters, the order of their lessons, and each lesson's subtitle and closing sentence.
 
 use super::{Chapter, Lesson, Panel, Translated, tasks};
+use crate::i18n::rules::quoting;
 
 /// Returns the chapters in order.
 pub fn chapters() -> &'static [Chapter] {
@@ -26,12 +27,13 @@ pub fn short_paths() -> &'static [[&'static str; 7]; 3] {
 
 macro_rules! lessons {
     ($($id:literal, $subtitle_en:literal | $subtitle_zh:literal,
-        panels: [$($panel:ident),*], path_step: $step:expr, $en:literal | $zh:literal $(, hint: $hint_en:literal | $hint_zh:literal)?;)*) => {
+        panels: [$($panel:ident),*], path_step: $step:expr, $($rule:ident)* $($en:literal | $zh:literal)?
+        $(, hint: $hint_en:literal | $hint_zh:literal)?;)*) => {
         &[$(Lesson {
             id: $id,
             text: include_str!(concat!("lessons/", $id, ".paxos")),
             subtitle: Translated { en: $subtitle_en, zh: $subtitle_zh },
-            takeaway: Translated { en: $en, zh: $zh },
+            takeaway: quoting!($($rule)* $($en | $zh)?),
             panels: &[$(Panel::$panel),*],
             path_step: $step,
             hint: [$(Translated { en: $hint_en, zh: $hint_zh })?].first().copied(),
@@ -66,8 +68,7 @@ pub(super) const ONE_DECISION: Chapter = Chapter {
             hint: "n2 and n3 wait for one message, and only one server can send it. Crash that server before it does."
             | "n2 和 n3 都在等一条消息，而它只能由一台服务器发出。赶在发出之前让那台服务器崩溃。";
         "two-of-three", "basic Paxos" | "Basic Paxos", panels: [], path_step: Some(0),
-            "A value is chosen as soon as a majority votes for it in one ballot. The servers find out later."
-            | "只要多数派在同一个提案编号下投票给某个值，它就被选定了；服务器要稍后才会知道。";
+            CHOSEN CHOSEN_UNKNOWN;
         "split-in-half", "split brain" | "脑裂与过半机制", panels: [], path_step: Some(2),
             "Any two majorities share a server, so they can’t decide independently. That’s why half of the servers is not enough."
             | "任意两个多数派必有一台共同的服务器，所以不会各自作出决定；只有一半的服务器不够，原因就在这里。";
@@ -75,14 +76,14 @@ pub(super) const ONE_DECISION: Chapter = Chapter {
             "A proposer needs two majorities: promises reveal what may already be chosen, and votes choose that value."
             | "提案者需要两次多数派：先靠承诺查明哪个值可能已被选定，再靠投票选定这个值。";
         "two-reports", "value selection" | "取值规则", panels: [Diagram], path_step: None,
-            "A proposer adopts the value of the highest reported ballot, because that ballot has already checked all lower ones."
-            | "提案者沿用报告中编号最高的那一票的值，因为编号最高的提案已经核查过所有更早的提案。";
+            ADOPT "That ballot has already checked all lower ones."
+            | "那个编号已经检查过所有更低的编号。";
         "after-a-crash", "crash recovery" | "崩溃恢复", panels: [], path_step: Some(5),
             "A server writes every vote to disk before it answers, so a crash can’t undo a decision."
             | "服务器先把投票写入磁盘再答复，所以崩溃推翻不了已有的决定。";
         "kept-promise", "stable storage" | "持久化", panels: [], path_step: None,
-            "The disk keeps the promise as well as the vote. Otherwise an old ballot could choose a second value after a crash."
-            | "磁盘既保存投票，也保存承诺。否则崩溃之后，旧的提案可能选定第二个值。";
+            REMEMBER "Otherwise an old ballot could choose a second value."
+            | "否则旧的提案可能选定第二个值。";
         "no-vote", "2PC versus Paxos" | "2PC 与 Paxos", panels: [], path_step: None,
             "A commit needs a yes from every participant, but consensus needs only a majority. Paxos can’t replace that vote; it can make the decision survive a crash."
             | "提交需要每个参与者都赞成，共识却只需要多数派。Paxos 取代不了这次表决，但能让表决的结果经得起崩溃。";
@@ -99,8 +100,8 @@ const LOG: Chapter = Chapter {
     },
     lessons: lessons![
         "two-proposers", "livelock" | "活锁", panels: [Diagram], path_step: Some(4),
-            "Two proposers can block each other again and again. Random waits or a single leader restore progress; agreement is never at risk."
-            | "两个提案者可能反复打断对方。随机等待或只设一个领导者可以打破僵局；一致性始终不受影响。";
+            DUEL "Random waits or a single leader restore progress."
+            | "随机等待或唯一的领导者可以恢复进展。";
         "many-commands", "Multi-Paxos replication" | "Multi-Paxos 日志复制", panels: [Diagram], path_step: Some(6),
             "A Multi-Paxos leader collects promises once for the whole log, so each command takes one round trip instead of two."
             | "Multi-Paxos 的领导者为整个日志只收集一次承诺，所以每条命令只需一次往返，而不是两次。";
@@ -111,8 +112,7 @@ const LOG: Chapter = Chapter {
             "Servers apply commands in slot order, so a new leader fills each gap with a no-op."
             | "服务器按槽位顺序执行命令，所以新领导者要用空操作填补空洞。";
         "two-leaders", "stale leader" | "双主", panels: [Transport, Why], path_step: None,
-            "Two servers can both believe that they lead, but only the one with a majority gets commands chosen."
-            | "两台服务器可能都以为自己是领导者，但只有得到多数派支持的那一台能让命令被选定。";
+            TWO_LEADERS;
         "lost-reply", "idempotence" | "幂等性", panels: [Transport, Why], path_step: None,
             "A client can safely retry, because the servers recognize the request’s number and apply it only once."
             | "客户端可以放心重试，因为服务器认得请求的序号，只会执行一次。";
@@ -129,20 +129,20 @@ pub(super) const COMPARISON: Chapter = Chapter {
     },
     lessons: lessons![
         "new-term", "leader election" | "领导者选举", panels: [Transport], path_step: None,
-            "When the heartbeats stop, a follower times out and starts a new term. Votes from a majority make it the leader."
-            | "心跳一停，跟随者就会超时并发起新的任期；得到多数派的选票，它就成为领导者。";
+            LEADS_TERM "A follower starts a new term when the heartbeats stop."
+            | "心跳一停，跟随者就会发起新的任期。";
         "one-vote", "split vote" | "选票瓜分", panels: [Transport], path_step: None,
-            "Each server votes once per term and saves that vote to disk, so a term has at most one leader. A split vote only costs time."
-            | "每台服务器在一个任期里只投一票，并把它写入磁盘，所以一个任期最多只有一个领导者。选票被瓜分只会耽误时间。";
+            ONE_VOTE "So a term has at most one leader."
+            | "所以一个任期至多有一个领导者。";
         "log-repair", "log matching" | "日志匹配", panels: [Transport], path_step: None,
-            "The leader steps back until a follower’s log matches its own. The follower then deletes any conflicting entry and all entries after it."
-            | "领导者不断往回退，直到跟随者的日志与自己的相符；跟随者再删除冲突的条目及其后的所有条目。";
+            "The leader steps back until a follower’s log matches its own, and then sends the entries that follow."
+            | "领导者往回退，直到跟随者的日志与自己的相符，再把之后的条目发给它。";
         "who-may-lead", "election restriction" | "选举限制", panels: [Transport], path_step: None,
-            "Unlike in Multi-Paxos, a Raft server needs every committed entry to win. As leader, it counts copies only for entries of its own term; older ones commit with them."
-            | "与 Multi-Paxos 不同，Raft 的服务器要有全部已提交的条目才能当选。当选后，它只对本任期的条目凭副本数量提交，更早的条目随之提交。";
+            KEEPS_COMMITTED "Unlike in Multi-Paxos, it needs the committed ones to win."
+            | "与 Multi-Paxos 不同，它必须先有已提交的条目才能当选。";
         "three-copies", "Figure 8" | "Raft 论文图 8", panels: [Transport, Diagram], path_step: None,
-            "A Raft leader counts copies only for entries of its own term; older ones commit with them. Until it commits, even an entry on a majority can be overwritten."
-            | "Raft 的领导者只对本任期的条目凭副本数量提交，更早的条目随之提交。条目在提交之前，即使已复制到多数派，仍可能被覆盖。";
+            OWN_TERM "Until then, even copies on a majority can be overwritten."
+            | "在此之前，即使已复制到多数派，也仍可能被覆盖。";
         "old-command", "commit rule" | "提交规则", panels: [Transport, Why, Diagram], path_step: None,
             "To make an old command safe, Multi-Paxos votes for it again. Raft commits a new entry after it."
             | "要保住一条旧命令，Multi-Paxos 会为它重新投票，Raft 则在它后面提交一个新条目。";
@@ -168,8 +168,7 @@ pub(super) const BROADCAST: Chapter = Chapter {
     },
     lessons: lessons![
         "one-write", "atomic broadcast" | "原子广播", panels: [Transport, Diagram], path_step: Some(8),
-            "A Zab leader announces COMMIT once it hears that a majority has the write on disk."
-            | "Zab 的领导者得知一次写入已落到多数派的磁盘上，就宣布提交。";
+            COMMITS_WRITE;
         "zxid", "epoch and counter" | "纪元与计数器", panels: [Transport], path_step: None,
             "A zxid names a write by its leader’s epoch and a counter. To find the newer write, compare the epochs first."
             | "zxid 由领导者的纪元和一个计数器组成，用来标识一次写入。比较新旧时先看纪元。";
@@ -177,11 +176,11 @@ pub(super) const BROADCAST: Chapter = Chapter {
             "ZooKeeper uses Zab because each write can depend on the one before it. Multi-Paxos can keep the later write and lose the earlier one."
             | "ZooKeeper 使用 Zab，是因为每次写入都可能依赖前一次，而 Multi-Paxos 可能留下后一次、丢掉前一次。";
         "next-leader", "fast leader election" | "快速选举", panels: [Transport, Why], path_step: None,
-            "A majority elects its member with the newest history, so no committed write is lost."
-            | "多数派会选出其中历史最新的服务器，所以已提交的写入不会丢失。";
+            NEWEST_HISTORY "So no committed write is lost."
+            | "所以已提交的写入不会丢失。";
         "old-leader-returns", "recovery in Zab" | "Zab 的崩溃恢复", panels: [Transport, Why], path_step: None,
-            "A returning server discards writes that the new leader lacks. They were never committed, so no client was told they succeeded."
-            | "重新加入的服务器会丢弃新领导者没有的写入。这些写入从未提交，也没有客户端收到过成功的答复。";
+            TRUNCATES "So no client was told that they succeeded."
+            | "所以没有客户端被告知它们成功了。";
     ],
     quiz: tasks!["quiz": "one-copy", "isolated-leader"],
 };
@@ -198,8 +197,8 @@ const CLIENTS: Chapter = Chapter {
             "ZooKeeper keeps a small tree of znodes. Writes go through the leader, and each server answers reads from its own copy."
             | "ZooKeeper 维护一棵由 znode 组成的小树。写入要经过领导者，读请求则由各服务器用自己的副本答复。";
         "read-after-write", "stale reads and sync" | "读一致性与 sync", panels: [Transport, Tree], path_step: Some(11),
-            "A read can return an old value, because one server answers it alone. Call sync first to make that server catch up with its leader."
-            | "读请求由一台服务器独自答复，所以可能返回旧值。先调用 sync，可以让这台服务器追上它的领导者。";
+            LOCAL_READ "Call sync first to make that server catch up with its leader."
+            | "先调用 sync，可以让这台服务器追上它的领导者。";
         "who-is-alive", "ephemeral znodes" | "临时节点", panels: [Transport, Tree], path_step: None,
             "An ephemeral znode disappears when its creator’s session ends. After a crash, that takes a session timeout."
             | "临时 znode 在创建者的会话结束时消失。程序崩溃后，要等到会话超时才会如此。";
@@ -207,8 +206,8 @@ const CLIENTS: Chapter = Chapter {
             "A watch says only that something changed, so read again to get the value. A watch set by a read fires once; one set with addWatch stays."
             | "监听只告诉你“有变化”，要再读一次才能拿到新值。读取时设置的监听只触发一次，用 addWatch 设置的则持续有效。";
         "connection-loss", "ConnectionLoss" | "ConnectionLoss", panels: [Transport, Tree], path_step: None,
-            "ConnectionLoss means that the write may or may not have happened. Sync and check before you retry."
-            | "ConnectionLoss 表示写入可能成功，也可能没有。重试之前要先 sync，再检查。";
+            CONNECTION_LOSS "Sync and check before you retry."
+            | "重试之前要先 sync，再检查。";
         "counter", "compare-and-set" | "乐观锁", panels: [Transport, Tree], path_step: None,
             "If your write names the version that you read, it can’t overwrite a change that you haven’t seen, unless the znode was deleted and created again."
             | "写入时带上读到的版本号，就不会覆盖自己还没见过的修改，除非这个 znode 被删除后又重新创建过。";
@@ -231,8 +230,8 @@ const RECIPES: Chapter = Chapter {
             "A lock is a queue, and each client watches only the one ahead of it. A notified client lists the queue again, and holds the lock only if it is now first."
             | "锁就是一个队列。每个客户端只监听排在自己前面的那一个；收到通知后要重新列出队列，排在第一才算持有锁。";
         "sleeping-holder", "process pause" | "假死", panels: [Transport, Tree], path_step: Some(13),
-            "A client can lose its lock without noticing. Fencing protects the data: it makes checking the lock and writing one indivisible step."
-            | "客户端可能丢了锁却毫不知情。所以数据需要防护：把检查锁和写入合成不可分割的一步。";
+            EXPIRY "Fencing protects the data: it makes checking the lock and writing one indivisible step."
+            | "防护能保护数据：它让检查锁和写入成为不可分割的一步。";
         "program-leader", "leader latch" | "主备选举", panels: [Transport, Tree], path_step: None,
             "When a program’s leader crashes, no other copy takes over until the leader’s session expires."
             | "程序的主实例崩溃后，要等它的会话过期，其他实例才能接手。";

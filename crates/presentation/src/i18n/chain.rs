@@ -194,32 +194,3 @@ catalogue! {
         why_step: "What led to this?" | "这一步从何而来？",
     }
 }
-
-catalogue! {
-    /// The rules that chains show at work.
-    pub struct RuleWords {
-        remember: "A server must remember its promises and votes. Otherwise a second value can be chosen."
-            | "服务器必须记住自己的承诺和投票，否则可能选定第二个值。",
-        adopt: "A proposer must adopt the value of the highest ballot that its promises report." | "提案者必须沿用承诺中报告的编号最高的那一票。",
-        one_ballot: "Single votes are not enough. A value is safe only once a majority has voted for it in one ballot."
-            | "零散的票是不够的。只有多数派在同一个编号下投了票，这个值才安全。",
-        chosen: "A value is chosen as soon as a majority votes for it in one ballot. The servers find out later."
-            | "只要多数派在同一个编号下投票给某个值，它就被选定了；服务器稍后才会知道。",
-        duel: "A promise to a higher ballot blocks the lower ones, so rivals can keep cancelling each other."
-            | "对更高编号的承诺会挡住较低的编号，所以对手们可能一直互相打断。",
-        own_term: "A leader counts copies only for entries of its own term. Older ones commit with them."
-            | "领导者只对本任期的条目凭副本数量提交，更早的条目随之提交。",
-        newest_log: "A voter refuses a candidate with an older log. It compares the last terms first, and then the lengths."
-            | "投票者拒绝日志较旧的候选者：先比较最后的任期，再比较长度。",
-        one_vote: "Each server votes once in a term, for the first suitable candidate that asks." | "每台服务器在一个任期里只投一票，投给最先来请求的合格候选者。",
-        overwritten: "Only a committed entry is safe. A later leader may replace any other." | "只有已提交的条目才安全，其他条目都可能被后来的领导者替换。",
-        two_leaders: "A leader leads until it learns otherwise. Only the one with a majority can commit."
-            | "领导者在得知变化之前一直自认为是领导者，但只有得到多数派支持的那一个才能提交。",
-        elected: "A candidate needs the support of a majority, and counts itself." | "候选者需要多数派的支持，其中包括它自己。",
-        newest_history: "A majority elects its member with the newest history." | "多数派选出其中历史最新的成员。",
-        committed: "An entry is committed once a majority has it from the current leader." | "多数派从现任领导者那里得到某个条目之后，它才算提交。",
-        local_read: "One server answers a read alone, so the answer can be old." | "读取由一台服务器独自回答，所以答案可能是旧的。",
-        unknown: "After a lost connection, a write may or may not have happened." | "连接断开之后，写入可能已经发生，也可能没有。",
-        expiry: "A client can lose its session, and with it its locks, without noticing." | "客户端可能在不知不觉中失去会话，连同它的锁。",
-    }
-}

@@ -97,8 +97,8 @@ catalogue! {
             | "每次提案都有一个编号。“准备请求”请对方承诺不再理会编号更小的提案。点一条消息就能送达它。",
         promise: "An acceptor, here any server, saves its promise and reports its last vote. A proposer needs two promises, and its own counts."
             | "接受者（这里每台服务器都是）把承诺写入磁盘，并报告自己上一次的投票。提案者需要两个承诺，自己的也算一个。",
-        accept: "With two promises, a proposer sends “accept” to ask for votes. If a promise reports a vote, the proposer must adopt that value."
-            | "得到两个承诺后，提案者发送“接受请求”请大家投票。如果承诺里报告了投票，就必须沿用那个值。",
+        accept: "With two promises, a proposer sends “accept” to ask for votes. If those two report votes, it adopts the value with the highest ballot."
+            | "得到两个承诺后，提案者发送“接受请求”请大家投票。如果这两个承诺报告了投票，就沿用编号最高的那一票的值。",
         vote: "A value is chosen once two servers vote for it in one ballot. Each saves its vote on disk."
             | "两台服务器在同一次提案中投票给某个值，它就被选定。每台都把自己的投票写入磁盘。",
         wipe: "A wiped server starts again without its promise and its vote." | "磁盘被清空的服务器重新启动，承诺和投票都没有了。",

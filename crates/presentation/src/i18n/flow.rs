@@ -136,7 +136,7 @@ catalogue! {
         named_answer: "{client} gets the answer “{now}” instead of “{was}”" | "{client} 得到的答复是“{now}”，而不是“{was}”",
         other_leader: "{now} becomes the leader instead of {was}" | "成为领导者的是 {now}，而不是 {was}",
         no_leader: "{leader} wins one election fewer" | "{leader} 会少当选一次",
-        also_leads: "{leader} wins another election" | "{leader} 会在又一次选举中当选",
+        also_leads: "{leader} wins an election" | "{leader} 会赢得一次选举",
         chosen_at: "“{value}” is still {chosen}, {shift}" | "“{value}”仍会{chosen}，只是{shift}",
         answered_at: "{client} is answered {shift}" | "{client} 会{shift}得到答复",
         leads_at: "{leader} becomes the leader {shift}" | "{leader} 会{shift}成为领导者",

@@ -7,6 +7,7 @@
 pub(crate) mod abridge;
 pub mod actions;
 mod ask;
+pub mod breach;
 pub mod chain;
 pub mod chaos;
 pub mod check;
@@ -45,6 +46,7 @@ pub mod problems;
 pub mod profile;
 pub mod protocol;
 pub mod puzzles;
+pub mod rules;
 pub mod sequence;
 pub mod sessions;
 pub mod sharing;

@@ -16,7 +16,8 @@ use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
 use paxos_protocols::log::LogEntry;
 use paxos_protocols::with_protocol;
-use paxos_session::{MessageContent, MessageView, TraceView};
+use paxos_session::views::viewable::script::entry::decision_name;
+use paxos_session::{MessageContent, MessageView, TraceView, part};
 use std::fmt::Display;
 
 /// Returns a protocol's display name.
@@ -41,6 +42,9 @@ pub fn vote_text(lang: Lang, vote: &Vote) -> String {
 
 /// Formats a value for use in a sentence. A value that encodes a log entry is shown as its operation or as a no-op.
 pub fn entry_name(lang: Lang, value: &Value) -> String {
+    if value.data().is_some() {
+        return part::protocol::script(|| decision_name(value)).unwrap_or_else(|| LogWords::of(lang).no_op.to_owned());
+    }
     match LogEntry::of_value(value) {
         Some(LogEntry::NoOp) => LogWords::of(lang).no_op.to_owned(),
         Some(LogEntry::Command(command)) => command.operation.to_string(),

@@ -48,7 +48,7 @@ catalogue! {
         at_card_with_mistake: "This is the moment on your card, but these servers have a bug: {mistake}. Play on." | "这就是卡片上的那一刻，只是这些服务器的实现有错：{mistake}。继续播放。",
         misconceptions: "Misconceptions, by the number of learners" | "各种误解的人数",
         other_slip: "A wrong answer without a known misconception" | "答错了，但不属于已知的误解",
-        unfinished: "Only {count} of the cards have an answer." | "只回答了 {count} 张卡片。",
+        unfinished: "The round is incomplete, with answers to {count} of {all} cards. The link may be cut short." | "这一轮不完整：{all} 张卡片中只有 {count} 张有答案。链接可能被截断了。",
         other_deck: "This round is from another chapter’s practice." | "这一轮属于另一章的自测。",
         broken_round: "The round in this link cannot be read. The link may be cut short." | "无法读取链接中的这一轮。链接可能不完整。",
     }

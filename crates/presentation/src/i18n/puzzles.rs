@@ -32,6 +32,7 @@ catalogue! {
         lesson: "Lesson: {title}" | "相关的课：{title}",
         share: "Share without the solution" | "分享（不含解法）",
         copied: "The link is copied." | "链接已复制。",
+        send_answer: "Send your answer" | "发送你的答案",
         send_back: "Send your solution" | "发送你的解法",
         solved: "Solved." | "解出来了。",
         shorter: "This solution takes {count:1 edit|# edits}, although the puzzle allows {budget}." | "这个解法只用了 {count} 处修改，而谜题允许 {budget} 处。",

@@ -8,7 +8,6 @@ catalogue! {
         question: "Question" | "问题",
         leads: "{node} leads" | "{node} 当选",
         misstep: "Look at this step" | "留意这一步",
-        broken: "Broken: {property}" | "已破坏：{property}",
         mark: "{name}, at t = {tick}" | "{name}，t = {tick}",
         earlier: "Earlier, at t = {tick}:" | "此前，t = {tick}：",
     }

@@ -113,6 +113,7 @@ fn ending(props: &LessonProps) -> Ending {
     let content = html! {
         <>
             {takeaway(heading, &text)}
+            {further_rules(props.screen, lang)}
             {puzzles(props.screen, lang)}
             <p class="narrator-links">
                 <span>{fill(words.up_next, &[("title", &next.screen.title(lang))])}</span>
@@ -125,6 +126,13 @@ fn ending(props: &LessonProps) -> Ending {
         label: next_label(next.screen, lang),
         on_next: Callback::from(move |()| platform::go_to(&next.href())),
     }
+}
+
+/// Practice cards and headlines link to a lesson for a rule, so the lesson must state it.
+fn further_rules(screen: CourseScreen, lang: Lang) -> Option<Html> {
+    let CourseScreen::Lesson(_, lesson) = screen else { return None };
+    let items: Vec<_> = lesson.further_rules().map(|rule| html! { <li>{rule.get(lang)}</li> }).collect();
+    (!items.is_empty()).then(|| html! { <ul class="lesson-rules">{for items}</ul> })
 }
 
 fn puzzles(screen: CourseScreen, lang: Lang) -> Option<Html> {

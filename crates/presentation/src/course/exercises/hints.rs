@@ -138,8 +138,8 @@ impl Task {
                 "只有同一编号下的票才能相加。一个值可以存在于多数派的磁盘上，却没有被选定。",
             ),
             "ex-figure-8b" => (
-                "A value that is not chosen can still lose, however many disks have it. The highest reported ballot decides.",
-                "没有被选定的值仍可能落败，存在多少块磁盘上都一样。起决定作用的是报告中最高的编号。",
+                "A value that is not chosen can still lose, even if a majority of disks have it. The highest reported ballot decides.",
+                "没有被选定的值仍可能落败，哪怕多数派的磁盘上都有它。起决定作用的是报告中最高的编号。",
             ),
             "ex-old-term" => (
                 "Copies on a majority don’t commit an entry of an older term. It commits with a later entry of the leader’s own term.",

@@ -19,6 +19,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::protocol_title;
 use crate::i18n::practice::PracticeWords;
+use crate::i18n::rules::ProtocolRule;
 use paxos_engine::node::Variant;
 use paxos_engine::specs::ProtocolName;
 use paxos_session::chaos::SeededRng;
@@ -40,8 +41,7 @@ pub struct Rule {
     /// Stored progress contains the id, and addresses contain the letter, so neither may change.
     pub id: &'static str,
     letter: char,
-    lesson: &'static str,
-    text: fn(Lang) -> &'static str,
+    statement: ProtocolRule,
     /// Takes one walk, which may not lead to a card.
     dealer: fn(&'static Rule, &mut SeededRng, Lang) -> Option<Card>,
 }
@@ -93,11 +93,11 @@ impl PartialEq for Deck {
 
 impl Rule {
     pub fn text(&self, lang: Lang) -> &'static str {
-        (self.text)(lang)
+        self.statement.text(lang)
     }
 
     pub fn lesson(&self) -> &'static Lesson {
-        lesson(self.lesson)
+        lesson(self.statement.lesson.id)
     }
 
     /// The language changes only the card's words.

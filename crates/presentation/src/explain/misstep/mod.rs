@@ -64,6 +64,7 @@ pub fn story_labels(cause: &TracedStep, lang: Lang) -> Vec<StoryLabel> {
             Blame::Removes | Blame::Forgets => words.label_loses,
             Blame::LeadsWithout | Blame::LeadsFirst => words.label_leads,
             Blame::Mismatch => words.label_mismatch,
+            Blame::ActsOnTooFew => words.label_too_few,
             Blame::Asserts => words.label_asserts,
             Blame::Triggers | Blame::KeepsReacting | Blame::KeepsSending => words.label_sends,
             Blame::KeepsSilent => words.label_silent,
@@ -98,6 +99,7 @@ fn template(blame: Blame, words: &MisstepWords) -> &'static str {
     match blame {
         Blame::DecidesFirst => words.decides_first,
         Blame::DecidesEarly => words.decides_early,
+        Blame::ActsOnTooFew => words.acts_on_too_few,
         Blame::DecidesOld => words.decides_old,
         Blame::Mismatch => words.mismatch,
         Blame::Removes => words.removes,

@@ -185,3 +185,31 @@ fn a_stall_lists_only_the_steps_that_repeat() {
     assert_eq!(story("run 150\nexpect progress broken"), []);
     assert_eq!(story("run 2000"), []);
 }
+
+#[test]
+fn a_decision_on_half_of_the_servers_is_quoted_at_the_caller_of_a_shared_helper() {
+    let code = "function tellAll(node, type, value) {
+  node.broadcast({ type, value });
+}
+function onRequest(node, value) {
+  tellAll(node, 'ask', value);
+}
+function onMessage(node, from, { type, value }) {
+  if (type === 'ask' && from !== node.id) node.send(from, { type: 'yes', value });
+  if (type === 'yes') tellAll(node, 'done', value);
+  if (type === 'done') node.decide(value);
+}";
+    let lines = "nodes 4\npropose n1 \"a\"\npropose n3 \"b\"\ndeliver n1->n2 ask\ndeliver n3->n4 ask\n\
+        deliver n2->n1 yes\ndeliver n4->n3 yes";
+    let found = Misstep::of(&scenario("value", lines, code)).expect("a misstep");
+    let expected = "n1 goes ahead with “yes” from 2 of 4 servers, counting itself. That is no majority.";
+    assert_eq!((found.words.en.as_str(), found.line), (expected, Some(9)));
+}
+
+#[test]
+fn decided_data_is_named_by_its_command() {
+    let entry = r#"‹{"request":{"client":"c1","number":1},"value":"x=5"}›"#;
+    let name =
+        |text| crate::i18n::naming::entry_name(crate::i18n::Lang::En, &paxos_engine::node::Value::new_unchecked(text));
+    assert_eq!([entry, "‹null›", "‹7›"].map(name), ["x=5", "no-op", "7"]);
+}

@@ -2,11 +2,12 @@
 
 use super::{chosen_text, reason_label};
 use crate::i18n::Lang;
+use crate::i18n::breach::breach_label;
 use crate::i18n::code::store_verdict;
 use crate::i18n::connections::ConnectionWords;
 use crate::i18n::faults::{FaultWords, describe};
 use crate::i18n::fill::fill;
-use crate::i18n::naming::{command_name, group_list, link_list, property_name, shortened};
+use crate::i18n::naming::{command_name, group_list, link_list, shortened};
 use crate::i18n::spacetime::SpaceTimeWords;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Command;
@@ -44,8 +45,7 @@ pub fn label_of(event: &EventView, lang: Lang) -> Option<EventLabel> {
         return label(verdict.to_owned(), Tone::Bad, 0);
     }
     if let Some(property) = event.newly_broken.first() {
-        let text = fill(words.broken, &[("property", &property_name(lang, *property))]);
-        return label(text, Tone::Bad, 0);
+        return label(breach_label(lang, *property).to_owned(), Tone::Bad, 0);
     }
     if let Some((slot, vote)) = event.newly_chosen.first() {
         return label(chosen_text(event, *slot, &vote.value, lang), Tone::Good, 0);

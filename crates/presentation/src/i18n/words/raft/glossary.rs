@@ -22,6 +22,6 @@ pub(crate) const TERMS: &[Term] = glossary![
         "Raft’s name for agreement: no two servers ever apply different commands in the same slot."
         | "Raft 对一致性的叫法：任何两台服务器都不会在同一槽位执行不同的命令。",
     ["read index"] ["读索引"]
-        "A Raft read without a log entry. A leader that has committed in its term notes its commit index, checks that a majority follows it, and answers."
-        | "Raft 中不写日志的读取方式：领导者在本任期提交过条目之后，记下当前的提交位置，向多数派确认自己仍是领导者，然后答复。",
+        "A Raft read with no log entry. A leader that has committed in its term notes its commit index, confirms its majority, applies that far, then answers."
+        | "Raft 中不写日志的读取方式：领导者在本任期提交过条目之后，记下当前的提交位置，向多数派确认自己仍是领导者，把日志执行到那里，然后答复。",
 ];

@@ -1,16 +1,9 @@
-//! The texts of Raft's practice cards: the rules, the misconceptions, and the two kinds of card.
+//! The texts of Raft's practice cards: the misconceptions and the two kinds of card.
 
 use crate::i18n::fill::catalogue;
 
 catalogue! {
     pub(crate) struct RaftPracticeWords {
-        last_term: "Voters compare the last entry’s term first. Length only breaks a tie." | "投票者先比较最后一个条目的任期，任期相同时才看长度。",
-        log_length: "If two logs end in the same term, the longer one is newer." | "两份日志的最后任期相同时，较长的那份较新。",
-        enough_votes: "A winner’s log need not be the newest. It must be as new as those of a majority." | "当选者的日志不必是最新的，只要不比某个多数派的旧。",
-        old_term: "A server rejects an append from a term below its own." | "追加请求的任期低于服务器自己的任期，就会被拒绝。",
-        consistency_check: "A follower rejects an append unless it has the entry before it, with the same term." | "跟随者必须有前一个条目，而且任期相同，否则就拒绝追加请求。",
-        conflict: "A follower deletes a conflicting entry, and all entries after it." | "跟随者会删除冲突的条目及其后的所有条目。",
-        matching_append: "An append without a conflict deletes nothing, even if it comes late." | "没有冲突的追加请求不会删除任何条目，迟到的也一样。",
         longer_wins: "A long log can make up for an old last term" | "日志够长，就能弥补最后任期较旧",
         anybody_wins: "A server can win whatever its log" | "不管日志如何，服务器都能当选",
         only_newest_wins: "Only the newest log can win" | "只有最新的日志才能当选",

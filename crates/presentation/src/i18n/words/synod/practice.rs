@@ -1,16 +1,9 @@
-//! The texts of the practice cards of Paxos: the rules, the misconceptions, and the two kinds of card.
+//! The texts of the practice cards of Paxos: the misconceptions and the two kinds of card.
 
 use crate::i18n::fill::catalogue;
 
 catalogue! {
     pub(crate) struct SynodPracticeWords {
-        lower_ballot: "An acceptor refuses every request whose ballot is below its promise." | "请求的编号低于已作出的承诺，接受者就会拒绝。",
-        report_vote: "An acceptor promises any higher ballot, and reports its latest vote." | "接受者会向任何更高的编号作出承诺，并报告自己最近的一票。",
-        kept_promise: "A promise is on the disk, so it still holds after a restart." | "承诺保存在磁盘上，所以重启之后依然有效。",
-        vote_again: "An acceptor votes in any ballot that is not below its promise, even for another value." | "只要编号不低于已作出的承诺，接受者就会投票，哪怕是另一个值。",
-        adopt: "A proposer may send its own value only if no promise reports a vote." | "只有所有承诺都没有报告投票时，提案者才能提出自己的值。",
-        highest_ballot: "A proposer adopts the value of the highest reported ballot." | "提案者沿用报告中编号最高的那一票的值。",
-        count_promises: "A proposer needs promises for its current ballot, from a majority of different servers." | "提案者需要多数派的承诺：每台服务器只算一次，而且必须针对当前的编号。",
         promises_any: "An acceptor promises any ballot" | "接受者会向任何编号作出承诺",
         votes_any: "A promise doesn’t bind an acceptor’s vote" | "承诺约束不了接受者的投票",
         forgets_promise: "A restart cancels a promise" | "重启会取消承诺",

@@ -6,6 +6,7 @@ mod history;
 
 use super::Practised;
 use crate::course::practice::{Deck, Misconception, Rule};
+use crate::i18n::rules;
 use crate::i18n::words::raft::practice::RaftPracticeWords as Words;
 use paxos_engine::node::Variant;
 use paxos_engine::specs::ProtocolName;
@@ -21,55 +22,13 @@ static DECK: Deck = Deck {
     chapter: 3,
     protocol: ProtocolName::Raft,
     rules: &[
-        Rule {
-            id: "last-term",
-            letter: 'k',
-            lesson: "who-may-lead",
-            text: |lang| Words::of(lang).last_term,
-            dealer: election::by_last_term,
-        },
-        Rule {
-            id: "log-length",
-            letter: 'l',
-            lesson: "who-may-lead",
-            text: |lang| Words::of(lang).log_length,
-            dealer: election::by_length,
-        },
-        Rule {
-            id: "enough-votes",
-            letter: 'm',
-            lesson: "three-copies",
-            text: |lang| Words::of(lang).enough_votes,
-            dealer: election::without_newest_log,
-        },
-        Rule {
-            id: "old-term",
-            letter: 'n',
-            lesson: "one-vote",
-            text: |lang| Words::of(lang).old_term,
-            dealer: append::of_old_term,
-        },
-        Rule {
-            id: "consistency-check",
-            letter: 'o',
-            lesson: "log-repair",
-            text: |lang| Words::of(lang).consistency_check,
-            dealer: append::without_match,
-        },
-        Rule {
-            id: "conflict",
-            letter: 'p',
-            lesson: "log-repair",
-            text: |lang| Words::of(lang).conflict,
-            dealer: append::with_conflict,
-        },
-        Rule {
-            id: "matching-append",
-            letter: 'q',
-            lesson: "log-repair",
-            text: |lang| Words::of(lang).matching_append,
-            dealer: append::without_conflict,
-        },
+        Rule { id: "last-term", letter: 'k', statement: rules::UP_TO_DATE, dealer: election::by_last_term },
+        Rule { id: "log-length", letter: 'l', statement: rules::LONGER_LOG, dealer: election::by_length },
+        Rule { id: "enough-votes", letter: 'm', statement: rules::ENOUGH_VOTES, dealer: election::without_newest_log },
+        Rule { id: "old-term", letter: 'n', statement: rules::OLD_TERM, dealer: append::of_old_term },
+        Rule { id: "consistency-check", letter: 'o', statement: rules::LOG_CHECK, dealer: append::without_match },
+        Rule { id: "conflict", letter: 'p', statement: rules::CONFLICT, dealer: append::with_conflict },
+        Rule { id: "matching-append", letter: 'q', statement: rules::NO_CONFLICT, dealer: append::without_conflict },
     ],
     misconceptions: &[
         &LONGER_WINS,
@@ -85,7 +44,7 @@ static DECK: Deck = Deck {
 
 static LONGER_WINS: Misconception = Misconception {
     mistake: Some(Variant::VoteLongerLog),
-    lesson: "who-may-lead",
+    lesson: "three-copies",
     text: |lang| Words::of(lang).longer_wins,
 };
 static ANYBODY_WINS: Misconception = Misconception {

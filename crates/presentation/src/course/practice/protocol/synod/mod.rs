@@ -6,6 +6,7 @@ mod proposer;
 
 use super::Practised;
 use crate::course::practice::{Deck, Misconception, Rule};
+use crate::i18n::rules;
 use crate::i18n::words::synod::practice::SynodPracticeWords as Words;
 use paxos_engine::node::Variant;
 use paxos_engine::specs::ProtocolName;
@@ -21,53 +22,16 @@ static DECK: Deck = Deck {
     chapter: 1,
     protocol: ProtocolName::Synod,
     rules: &[
-        Rule {
-            id: "lower-ballot",
-            letter: 'a',
-            lesson: "two-of-three",
-            text: |lang| Words::of(lang).lower_ballot,
-            dealer: acceptor::of_lower_ballot,
-        },
-        Rule {
-            id: "report-vote",
-            letter: 'b',
-            lesson: "second-proposer",
-            text: |lang| Words::of(lang).report_vote,
-            dealer: acceptor::of_higher_prepare,
-        },
-        Rule {
-            id: "kept-promise",
-            letter: 'c',
-            lesson: "kept-promise",
-            text: |lang| Words::of(lang).kept_promise,
-            dealer: acceptor::after_restart,
-        },
-        Rule {
-            id: "vote-again",
-            letter: 'd',
-            lesson: "two-reports",
-            text: |lang| Words::of(lang).vote_again,
-            dealer: acceptor::of_higher_accept,
-        },
-        Rule {
-            id: "adopt",
-            letter: 'e',
-            lesson: "second-proposer",
-            text: |lang| Words::of(lang).adopt,
-            dealer: proposer::with_one_value,
-        },
-        Rule {
-            id: "highest-ballot",
-            letter: 'f',
-            lesson: "two-reports",
-            text: |lang| Words::of(lang).highest_ballot,
-            dealer: proposer::with_two_values,
-        },
+        Rule { id: "lower-ballot", letter: 'a', statement: rules::LOWER_BALLOT, dealer: acceptor::of_lower_ballot },
+        Rule { id: "report-vote", letter: 'b', statement: rules::PROMISE, dealer: acceptor::of_higher_prepare },
+        Rule { id: "kept-promise", letter: 'c', statement: rules::REMEMBER, dealer: acceptor::after_restart },
+        Rule { id: "vote-again", letter: 'd', statement: rules::VOTE, dealer: acceptor::of_higher_accept },
+        Rule { id: "adopt", letter: 'e', statement: rules::OWN_VALUE, dealer: proposer::with_one_value },
+        Rule { id: "highest-ballot", letter: 'f', statement: rules::ADOPT, dealer: proposer::with_two_values },
         Rule {
             id: "count-promises",
             letter: 'g',
-            lesson: "split-in-half",
-            text: |lang| Words::of(lang).count_promises,
+            statement: rules::COUNT_PROMISES,
             dealer: proposer::without_majority,
         },
     ],
@@ -109,7 +73,7 @@ static FORGETS_VOTE: Misconception = Misconception {
     text: |lang| Words::of(lang).forgets_vote,
 };
 static VOTES_ONCE: Misconception =
-    Misconception { mistake: None, lesson: "two-reports", text: |lang| Words::of(lang).votes_once };
+    Misconception { mistake: None, lesson: "two-of-three", text: |lang| Words::of(lang).votes_once };
 static NEEDS_PREPARE: Misconception =
     Misconception { mistake: None, lesson: "two-of-three", text: |lang| Words::of(lang).needs_prepare };
 static KEEPS_OWN_VALUE: Misconception = Misconception {
@@ -138,6 +102,6 @@ static COUNTS_MESSAGES: Misconception = Misconception {
 };
 static COUNTS_OLD_PROMISES: Misconception = Misconception {
     mistake: Some(Variant::StalePromises),
-    lesson: "two-of-three",
+    lesson: "split-in-half",
     text: |lang| Words::of(lang).counts_old_promises,
 };

@@ -1,0 +1,80 @@
+//! Checks that each rule is stated in one way, and plays the runs that refute its tempting shortenings.
+
+use paxos_presentation::course::practice::decks;
+use paxos_presentation::course::puzzles::PUZZLES;
+use paxos_presentation::course::{Translated, chapters, lessons};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::rules;
+use paxos_session::Session;
+use paxos_session::scenario::parse;
+
+/// A puzzle that has these words outside a quotation states a rule in a way of its own.
+const WORDS_OF_RULES: [&str; 12] = [
+    "chosen when",
+    "chosen as soon as",
+    "chosen once",
+    "adopt",
+    "highest ballot",
+    "votes only for",
+    "last term",
+    "last entry",
+    "elect the",
+    "elects",
+    "commits",
+    "makes it safe",
+];
+
+#[test]
+fn each_rule_has_the_number_of_its_lesson() {
+    for rule in rules::ALL {
+        let (chapter, lesson) = rule.lesson.number.split_once('.').expect("two numbers");
+        let [chapter, lesson] = [chapter, lesson].map(|number| number.parse::<usize>().expect("a number") - 1);
+        assert_eq!(chapters()[chapter].lessons[lesson].id, rule.lesson.id);
+    }
+}
+
+#[test]
+fn a_lesson_ends_with_the_rules_of_the_cards_that_link_to_it() {
+    for rule in decks().flat_map(|deck| deck.rules) {
+        let ending: Vec<Translated> = rule.lesson().further_rules().chain([rule.lesson().takeaway]).collect();
+        for lang in Lang::ALL {
+            assert!(ending.iter().any(|text| text.get(lang).contains(rule.text(lang))), "{}", rule.id);
+        }
+    }
+    assert!(lessons().all(|lesson| lesson.further_rules().count() <= 3));
+}
+
+#[test]
+fn a_puzzle_quotes_its_rules_in_both_languages() {
+    for puzzle in PUZZLES {
+        let mut rest = puzzle.text().to_owned();
+        for rule in rules::ALL {
+            let counts = Lang::ALL.map(|lang| rest.matches(rule.text(lang)).count());
+            assert_eq!(counts[0], counts[1], "{}: {}", puzzle.id, rule.en);
+            rest = rest.replace(rule.en, "");
+        }
+        let stated = WORDS_OF_RULES.into_iter().find(|words| rest.contains(words));
+        assert_eq!(stated, None, "{} should quote its rule from i18n/rules.rs", puzzle.id);
+    }
+}
+
+/// The title of each run says what it refutes.
+#[test]
+fn the_shortened_rules_are_false() {
+    for text in [
+        include_str!("refutations/two-votes-not-chosen.paxos"),
+        include_str!("refutations/late-report.paxos"),
+        include_str!("refutations/newest-write-loses.paxos"),
+        include_str!("refutations/late-leader.paxos"),
+        include_str!("refutations/old-vote.paxos"),
+        include_str!("refutations/copied-by-another.paxos"),
+        include_str!("refutations/unchosen-on-every-disk.paxos"),
+        include_str!("refutations/late-winner.paxos"),
+        include_str!("refutations/votes-not-found.paxos"),
+    ] {
+        let mut run = Session::new(parse(text).expect("a scenario"));
+        run.play_out();
+        let held: Vec<_> = run.expectations().iter().map(|expected| expected.held).collect();
+        assert_eq!(held, vec![Some(true); text.matches("expect ").count()], "{text}");
+    }
+}
