@@ -67,7 +67,8 @@
 //! 3. Run `./dev test protocols::raft`. The first build takes minutes, and later ones take seconds.
 //! 4. In `crates/presentation/src`, `explain/protocol/raft` picks a sentence for each reason from
 //!    `i18n/words/raft/steps.rs`. Edit both languages, and run `./dev test presentation::explain`. Also update the
-//!    pseudocode in that file and `docs/raft.md`, because no test compares them with the rule.
+//!    pseudocode in that file and `docs/raft.md`, because no test compares them with the rule. The course, the puzzles
+//!    and the headlines quote its one sentence from `i18n/rules.rs`.
 //! 5. Run `./dev test`. If you corrected a run in the gallery, record it with
 //!    `UPDATE_TRANSCRIPTS=1 ./dev test crates/session/tests/gallery.rs`. Before you submit, run `./dev test long`.
 //!

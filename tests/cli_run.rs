@@ -276,6 +276,30 @@ fn a_line_that_catches_no_message_gets_a_note() {
 }
 
 #[test]
+fn a_model_solution_gets_no_note_that_it_does_nothing() {
+    let puzzle = include_str!("../crates/presentation/src/course/puzzles/green-wins.paxos");
+    let ran = run_cli_with(&["run", "-"], format!("{puzzle}branch from 1 at 0\nlose n1->n2 accept").as_bytes());
+    assert!(ran.stdout.contains("solved in 1 move") && ran.stderr.is_empty(), "{ran:?}");
+}
+
+#[test]
+fn a_caption_that_has_nothing_to_explain_gets_a_note() {
+    let run = |lines: &str| run_cli_with(&["run", "--strict", "-"], format!("paxos 1\n{lines}").as_bytes());
+    let early = run("caption \"x\" why\npropose n1 \"blue\"\nrun");
+    assert_eq!(early.status, Some(SUCCESS));
+    assert!(early.stderr.starts_with("stdin:2: note: ") && early.stderr.contains("nothing to explain"), "{early:?}");
+    assert_eq!(run("propose n1 \"blue\"\nrun\ncaption \"x\" why").stderr, "");
+}
+
+#[test]
+fn code_without_a_handler_gets_a_note() {
+    let run =
+        |code: &str| run_cli_with(&["run", "-"], format!("paxos 1\nprotocol script\nrun 9\ncode\n{code}").as_bytes());
+    assert!(run("// Nothing yet.").stderr.contains("note: the code has no handler"));
+    assert_eq!(run("function onStart(node) {}").stderr, "");
+}
+
+#[test]
 fn a_command_that_is_refused_at_any_time_is_named_as_the_failure() {
     let output = run_cli_with(&["run", "-"], b"paxos 1\nmanual\nlose n1->n2 prepare");
     assert_eq!(output.status, Some(EXPECTATION_FAILED));

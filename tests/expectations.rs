@@ -48,7 +48,7 @@ fn a_failure_says_what_was_found() {
         ("expect n1 exists \"/b\"", "found “n1 absent \"/b\"”"),
         ("crash n1\nexpect n1 absent \"/b\"", "found “n1 down”"),
         ("run until c2 answered 2", "“run until c2 answered 2” gave up at 20"),
-        ("run until c2 answered 2", "found “c2 answered 1”. It waits for at most 20000 ticks."),
+        ("run until c2 answered 2", "found “c2 answered 1”. The cluster had settled at "),
         ("expect c1 told \"Created\u{a0}/lock\"", "Created<U+00A0 no-break space>/lock"),
     ] {
         let ran = run_cli_with(&["run", "-"], format!("{WATCH}{line}").as_bytes());
@@ -61,6 +61,29 @@ fn a_failure_says_what_was_found() {
 fn run_until_says_why_it_gave_up() {
     let ran = run_cli_with(&["run", "-"], b"paxos 1\nrun 30000\npropose n1 \"a\"\nrun until chosen \"b\"");
     assert!(ran.stderr.contains(", because nothing more was scheduled: found “chosen \"a\"”."), "{}", ran.stderr);
+}
+
+#[test]
+fn the_first_run_until_that_gives_up_stands_out_and_gets_no_useless_advice() {
+    let lines = "propose c1 \"x=1\"\nrun until c1 told \"5\"\nexpect c1 answered 2\nexpect n1 store \"x=2\"";
+    let ran = run_cli_with(&["run", "-"], format!("paxos 1\nprotocol raft\n{lines}").as_bytes());
+    assert_eq!((ran.status, ran.stderr.lines().count()), (Some(EXPECTATION_FAILED), 1), "{}", ran.stderr);
+    assert!(ran.stderr.starts_with("stdin:4: ") && ran.stderr.ends_with("After that, lines 5, 6 failed too.\n"));
+    assert!(!ran.stderr.contains("more time"), "{}", ran.stderr);
+}
+
+#[test]
+fn only_an_expectation_that_time_could_meet_gets_the_advice_to_run() {
+    for (line, is_advised) in
+        [("never chosen \"a\"", false), ("no server learned \"a\"", false), ("ever chosen \"b\"", true)]
+    {
+        let ran = run_cli_with(&["run", "-"], format!("paxos 1\nnodes 1\npropose n1 \"a\"\nexpect {line}").as_bytes());
+        assert_eq!(
+            (ran.status, ran.stderr.contains("add a “run” line")),
+            (Some(EXPECTATION_FAILED), is_advised),
+            "{line}"
+        );
+    }
 }
 
 #[test]

@@ -245,8 +245,8 @@ fn each_kind_of_omission_is_named_and_nothing_else() {
     ];
     let named = |lines: &str| {
         let found = object(&["check", "--max-states", "1"], &format!("paxos 1\n{lines}\n"));
-        // Most of these scenarios have only one value.
-        Vec::from_iter(kinds(&found).into_iter().filter(|kind| *kind != "requests")).join(" ")
+        // Most of these scenarios have only one value, and one state reaches nothing.
+        Vec::from_iter(kinds(&found).into_iter().filter(|kind| *kind != "requests" && *kind != "unreached")).join(" ")
     };
     assert_eq!(cases.map(|(lines, _)| (lines, named(lines))), cases.map(|(lines, kinds)| (lines, kinds.join(" "))));
 }
@@ -274,7 +274,16 @@ fn a_verdict_within_smaller_bounds_than_a_mistake_needs_says_so() {
     );
     assert_eq!(verdict(""), "Holds: every reachable state was searched.");
     let unfenced = first_line(&["check", "--max-states", "1"], "paxos 1\nprotocol zookeeper\nvariant no-fencing\n");
-    assert!(unfenced.ends_with("the harm of “no-fencing”, which no property describes."), "{unfenced}");
+    assert!(unfenced.contains("the harm of “no-fencing”, which no property describes;"), "{unfenced}");
+}
+
+#[test]
+fn a_search_that_never_reaches_what_its_property_is_about_says_so() {
+    let write = "paxos 1\nprotocol zookeeper\nallow ballots 0\npropose c1 \"create /a\"\n";
+    let verdict = |timeouts| first_line(&["check", "--property", "answered-kept", "--max-timeouts", timeouts], write);
+    let unconfirmed = "any run in which a command is confirmed, because the search never got that far";
+    assert!(verdict("2").contains(unconfirmed), "{}", verdict("2"));
+    assert!(!verdict("4").contains(unconfirmed), "{}", verdict("4"));
 }
 
 /// Generates the settings of a cluster that is small enough for most searches to finish.

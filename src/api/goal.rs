@@ -1,8 +1,8 @@
 //! The search for an exercise's goal, for the page's worker.
 
+use super::checking::bounds;
 use super::{error, link_error, to_js};
 use crate::checker_messages::{GoalEnd, GoalStatus};
-use paxos_engine::search::Bounds;
 use paxos_session::{CheckFrom, GoalOptions, GoalSearch, GoalVerdict, Session};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -19,8 +19,7 @@ impl GoalCheck {
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, max_states: u32, max_megabytes: u32) -> Result<GoalCheck, JsValue> {
         let session = Session::open_exact(link).map_err(|error| link_error(&error))?.session;
-        let max_bytes = (max_megabytes as usize).saturating_mul(1 << 20);
-        let bounds = Bounds { max_states, max_bytes, ..Bounds::default() };
+        let bounds = bounds(max_states, max_megabytes);
         let mut options = GoalOptions::default();
         options.bounds = bounds;
         session.search_goal(CheckFrom::Here, options).map(Self).map_err(error)

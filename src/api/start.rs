@@ -1,8 +1,11 @@
 //! Turns the page's [`CheckerJob`]s into searches. `www/checker/checking.js` advances them.
 
+use super::checking::bounds;
 use super::{Chaos, Check, GoalCheck, Job, Test, error, needs_runtime, to_js};
 use crate::checker_messages::CheckerJob;
+use paxos_engine::search::SearchBudget;
 use paxos_presentation::course::mark::read_seeds;
+use paxos_session::Narrowing;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -11,8 +14,23 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(js_name = startJob)]
 pub fn start_job(job: JsValue) -> Result<JsValue, JsValue> {
     Ok(match from_value(job)? {
-        CheckerJob::Schedules { link, here, asked, value, allow, max_states, max_megabytes, plain } => {
-            let check = Check::new(&link, here, &asked, &value, &allow, max_states, max_megabytes)?;
+        CheckerJob::Schedules {
+            link,
+            here,
+            asked,
+            value,
+            allow,
+            max_states,
+            max_megabytes,
+            one_request,
+            max_timeouts,
+            plain,
+        } => {
+            let [ballots, crashes, wipes, breaks] = allow;
+            let allow = SearchBudget { ballots, crashes, wipes, breaks };
+            let narrowing = Narrowing { one_request, max_timeouts };
+            let check =
+                Check::narrow(&link, here, [&asked, &value], allow, bounds(max_states, max_megabytes), narrowing)?;
             if plain { check.plain().into() } else { check.into() }
         }
         CheckerJob::Chaos { link, wipes, first_seed, runs } => Chaos::new(&link, wipes, &first_seed, runs)?.into(),

@@ -11,6 +11,7 @@ use paxos_playground::i18n::Lang;
 use paxos_playground::protocols::log::{FixedMembership, Misread};
 use paxos_playground::scenario::{Expectation, Scenario, ScriptLine, Statement, format_command};
 use paxos_playground::session::{EventKind, ExpectationView, Session, View, digest_text};
+use paxos_session::scenario::Assertion;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of events in a transcript.
@@ -19,6 +20,11 @@ const MAX_TRANSCRIPT_EVENTS: usize = 10_000;
 /// The maximum number of messages in the view from which an explanation is built. A large election has far more
 /// messages than an explanation needs.
 const MAX_VIEW_MESSAGES: usize = 500;
+
+const HANDLERS: [&str; 4] = ["onStart", "onRequest", "onMessage", "onTimer"];
+
+/// The ticks that the advice for a slow `run until` adds.
+const LONGER_WAIT_TICKS: u64 = 5 * QUIET_LIMIT_TICKS;
 
 /// Which steps to print.
 #[derive(Clone, Copy)]
@@ -88,6 +94,8 @@ pub struct CheckedExpectation {
     pub failure: Option<String>,
     /// Whether the line expects a property to be broken.
     pub expects_violation: bool,
+    /// The line of an earlier `run until` of its branch that gave up. The run has then left its author's plan.
+    pub after_giving_up: Option<u32>,
 }
 
 /// A warning about something that the author probably did not intend.
@@ -131,6 +139,7 @@ fn play_with(scenario: Scenario, detail: Detail, play_out: impl Fn(&mut Session)
             .into_iter()
             .chain(late_line_warnings(&session))
             .chain(misread_request_warnings(&session))
+            .chain(unexplained_caption_warnings(&session))
             .chain(cut_short_warning(&session, &end, all_done));
         played.notes.extend(notes.filter(|note| noted.insert(note.line)));
         for text in session.code_warnings().iter().map(describe::code_warning) {
@@ -142,10 +151,14 @@ fn play_with(scenario: Scenario, detail: Detail, play_out: impl Fn(&mut Session)
         played.has_refused_line |= session.history().impossible().any(|(_, event)| {
             matches!(event.what, EventKind::Impossible(_, CommandError::Refused(_) | CommandError::NeedsSetting(_)))
         });
-        waiting.add_branch(&session);
+        // A model solution ends with its last move, and the review plays it on from there.
+        if line.is_none() || !session.scenario().is_exercise() {
+            waiting.add_branch(&session);
+        }
         played.ends.push(end);
     }
     played.notes.extend(waiting.warnings());
+    played.notes.extend(idle_code_warning(&session));
     played
 }
 
@@ -276,6 +289,23 @@ fn late_line_warnings(session: &Session) -> Vec<RunWarning> {
     commands.zip(commanded).chain(judged).filter_map(note).collect()
 }
 
+fn unexplained_caption_warnings(session: &Session) -> impl Iterator<Item = RunWarning> {
+    session.unexplained_captions().into_iter().map(|line| RunWarning {
+        line: Some(line),
+        text: "this caption says “why”, but there is nothing to explain yet. Move it below the step that it is about"
+            .to_owned(),
+        impossible: false,
+    })
+}
+
+/// Code that never runs breaks no property, which must not look like a repair.
+fn idle_code_warning(session: &Session) -> Option<RunWarning> {
+    let code = session.scenario().settings.optional_code()?;
+    let has_handler = HANDLERS.iter().any(|name| code.contains(name));
+    let text = format!("the code has no handler ({}), so the servers do nothing", HANDLERS.join(", "));
+    (!has_handler).then_some(RunWarning { line: None, text, impossible: false })
+}
+
 /// Warns about client requests that the store would mistake for a key name.
 fn misread_request_warnings(session: &Session) -> Vec<RunWarning> {
     let scenario = session.to_scenario(false);
@@ -306,41 +336,58 @@ fn misread_request_warnings(session: &Session) -> Vec<RunWarning> {
 
 /// Returns the results of the current branch's expectations.
 fn check_expectations(session: &Session) -> Vec<CheckedExpectation> {
-    let judged = |expected: ExpectationView| {
-        let failure = match (expected.held, expected.judged_at) {
-            (Some(true), _) => None,
-            (Some(false), Some((position, moment))) => {
-                let found = describe::failure(&expected, session, position);
-                if let Some(waited) = session.ticks_waited(&expected) {
-                    return checked(&expected, Some(gave_up(moment, waited, &found)));
-                }
-                // Lines without a time happen immediately, so the author may have forgotten a `run`.
-                let is_early = moment.tick == 0 && takes_time(&expected.expectation);
-                let still = if is_early { ". No time has passed yet: add a “run” line first" } else { "" };
-                Some(format!("did not hold at {moment}: {found}{still}"))
-            }
-            _ => Some(format!("was not reached: the run hit the limit of {MAX_EVENTS} events")),
-        };
-        checked(&expected, failure)
-    };
-    session.expectations().into_iter().map(judged).collect()
-}
-
-fn checked(expected: &ExpectationView, failure: Option<String>) -> CheckedExpectation {
-    let expects_violation = expected.expectation.is_violation();
-    CheckedExpectation { line: expected.line, text: expected.text.clone(), failure, expects_violation }
-}
-
-/// Says why a `run until` ended without its goal.
-fn gave_up(moment: Moment, waited_ticks: u64, found: &str) -> String {
-    if waited_ticks < QUIET_LIMIT_TICKS {
-        return format!("gave up at {moment}, because nothing more was scheduled: {found}");
+    let mut gave_up_in = None;
+    let mut all = Vec::new();
+    for expected in session.expectations() {
+        all.push(CheckedExpectation {
+            line: expected.line,
+            text: expected.text.clone(),
+            failure: failure_text(session, &expected, gave_up_in.is_none()),
+            expects_violation: expected.expectation.is_violation(),
+            after_giving_up: gave_up_in,
+        });
+        gave_up_in = gave_up_in.or_else(|| session.ticks_waited(&expected).map(|_| expected.line));
     }
-    format!(
-        "gave up at {moment}: {found}. It waits for at most {QUIET_LIMIT_TICKS} ticks. If it only needs more time, put \
-         a line such as “run {}” above it",
-        5 * QUIET_LIMIT_TICKS
-    )
+    all
+}
+
+fn failure_text(session: &Session, expected: &ExpectationView, may_advise: bool) -> Option<String> {
+    let (position, moment) = match (expected.held, expected.judged_at) {
+        (Some(true), _) => return None,
+        (Some(false), Some(judged_at)) => judged_at,
+        _ => return Some(format!("was not reached: the run hit the limit of {MAX_EVENTS} events")),
+    };
+    let found = describe::failure(expected, session, position);
+    Some(match session.ticks_waited(expected) {
+        Some(..QUIET_LIMIT_TICKS) => format!("gave up at {moment}, because nothing more was scheduled: {found}"),
+        Some(_) if may_advise && holds_after_longer_wait(session, expected) => format!(
+            "gave up at {moment}: {found}. It waits for at most {QUIET_LIMIT_TICKS} ticks, and only needs more time: put \
+             a line such as “run {LONGER_WAIT_TICKS}” above it"
+        ),
+        Some(_) => match session.history().last_active(position) {
+            Some((_, last)) if moment.tick - last.tick > QUIET_LIMIT_TICKS / 2 => {
+                format!("gave up at {moment}: {found}. The cluster had settled at {last}")
+            }
+            _ => format!("gave up at {moment}: {found}"),
+        },
+        // Lines without a time happen immediately, so the author may have forgotten a `run`.
+        None if moment.tick == 0 && takes_time(&expected.expectation) => {
+            format!("did not hold at {moment}: {found}. No time has passed yet: add a “run” line first")
+        }
+        None => format!("did not hold at {moment}: {found}"),
+    })
+}
+
+/// Follows the advice for a `run until` that gave up, to see whether it helps.
+fn holds_after_longer_wait(session: &Session, expected: &ExpectationView) -> bool {
+    let mut longer = session.to_scenario(false);
+    let is_it = |item: &ScriptLine| item.line == expected.line && matches!(item.what, Statement::RunUntil(_));
+    let Some(index) = longer.body.iter().position(is_it) else { return false };
+    longer.body.truncate(index + 1);
+    let wait = Statement::Run(RunLength::Ticks(LONGER_WAIT_TICKS));
+    longer.body.insert(index, ScriptLine { at: None, what: wait, line: 0 });
+    let mut longer = Session::new(longer);
+    longer.play_out() && longer.expectations().iter().all(|other| other.line != expected.line)
 }
 
 /// Whether the expectation can hold only after messages were delivered.
@@ -354,7 +401,10 @@ fn takes_time(expectation: &Expectation) -> bool {
         Expectation::Applied(_, count) => *count > 0,
         Expectation::Answered(_, count) => *count > 0,
         Expectation::Told(..) | Expectation::ToldTimes(_, _, 1..) | Expectation::Exists(_, _, true) => true,
-        Expectation::Beside(expectation) => takes_time(expectation),
+        Expectation::Beside(subject) => match expectation.assertion() {
+            Assertion::Quantified(quantifier, subject) => quantifier.wants_example() && takes_time(subject),
+            _ => takes_time(subject),
+        },
         _ => false,
     }
 }

@@ -230,14 +230,26 @@ impl Total {
     }
 }
 
+/// Only lists the lines that fail after a `run until` has given up, so that the first failure stands out.
+fn failed_expectations(played: &PlayedScenario) -> Vec<(Option<u32>, String)> {
+    let failed = || played.expectations.iter().filter_map(|judged| Some((judged, judged.failure.as_ref()?)));
+    let mut failures = Vec::new();
+    for (judged, failure) in failed().filter(|(judged, _)| judged.after_giving_up.is_none()) {
+        let mut text = reveal_blanks(&format!("expectation “{}” {failure}", judged.text));
+        let later = failed().filter(|(other, _)| other.after_giving_up == Some(judged.line));
+        let lines: Vec<_> = later.map(|(other, _)| other.line.to_string()).collect();
+        if !lines.is_empty() {
+            let noun = if lines.len() == 1 { "line" } else { "lines" };
+            text += &format!(". After that, {noun} {} failed too", first_few(&lines));
+        }
+        failures.push((Some(judged.line), text));
+    }
+    failures
+}
+
 /// Returns the reasons why a run failed, each with its line if it has one.
 fn failures(played: &PlayedScenario, is_strict: bool) -> Vec<(Option<u32>, String)> {
-    let mut failures = Vec::new();
-    for judged in &played.expectations {
-        if let Some(failure) = &judged.failure {
-            failures.push((Some(judged.line), reveal_blanks(&format!("expectation “{}” {failure}", judged.text))));
-        }
-    }
+    let mut failures = failed_expectations(played);
     let flaws = played.review.iter().flat_map(|review| &review.flaws);
     failures.extend(flaws.map(|flaw| (Some(flaw.line), reveal_blanks(&flaw.text))));
     // If the scenario expects any violation, accept all of them, because one violation often causes others.

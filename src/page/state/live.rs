@@ -39,7 +39,7 @@ pub(super) fn is_live(scenario: &Scenario) -> bool {
 }
 
 /// Opens an example. A live log starts once it has a leader and has settled.
-pub(super) fn open(scenario: Scenario) -> Session {
+pub(crate) fn open(scenario: Scenario) -> Session {
     let skips_election = is_live(&scenario) && scenario.settings.protocol.keeps_log();
     let mut session = Session::new(scenario);
     let outline = skips_election.then(|| session.outline());

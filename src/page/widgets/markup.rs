@@ -1,7 +1,7 @@
 //! Renders an author's text with its bold parts, code and links.
 
 use super::glossary::{GlossaryMarker, without_terms};
-use super::values::colored_quotes;
+use super::values::{colored, colored_quotes};
 use paxos_presentation::i18n::Lang;
 use paxos_session::scenario::{Inline, inlines};
 use paxos_session::views::value_colors::ValueColors;
@@ -17,6 +17,11 @@ pub fn authored(lang: Lang, text: &str) -> Html {
 pub fn authored_with_values(lang: Lang, text: &str, colors: &ValueColors) -> Html {
     let mut marker = GlossaryMarker::new(lang);
     render(text, &mut |text| colored_quotes(text, colors, &mut |rest| marker.explain(rest)))
+}
+
+/// For a puzzle, which shows values in colour and without their quotation marks.
+pub fn authored_in_puzzle(text: &str, colors: &ValueColors) -> Html {
+    render(text, &mut |text| colored(text, colors))
 }
 
 /// For a question, where a definition may give the answer away.

@@ -73,7 +73,7 @@ async fn webassembly_loads_with_a_charset_in_its_content_type(fixture: Fixture) 
     page.mounted().await?;
     open_dialog(page, "Check", "Can it ever go wrong?").await?;
     unfold_check(page).await?;
-    page.click("radio", "It holds").await?;
+    page.click("radio", "No, it can’t").await?;
     page.click("button", "Start the check").await?;
     page.says("not searched: runs with 2 servers that propose different values.").await
 }

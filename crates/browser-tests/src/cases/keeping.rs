@@ -220,7 +220,7 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
         site.fail(part, Fault::Cut);
         page.click("button", "Check").await?;
         unfold_check(&page).await?;
-        page.click("radio", "It holds").await?;
+        page.click("radio", "No, it can’t").await?;
         page.click("button", "Start the check").await?;
         page.says("The checker could not be loaded.").await?;
         site.clear_faults();

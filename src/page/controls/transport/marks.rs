@@ -3,9 +3,10 @@
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::breach::breach_label;
 use paxos_presentation::i18n::code::CodeWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::naming::{command_name, property_name, shortened};
+use paxos_presentation::i18n::naming::{command_name, shortened};
 use paxos_presentation::i18n::timeline::TimelineWords;
 use paxos_session::views::outline::{Mark, MarkKind, Outline};
 use paxos_session::views::value_colors::{Hue, ValueColors};
@@ -112,7 +113,7 @@ fn name_and_hue(kind: &MarkKind, colors: &ValueColors, lang: Lang) -> (String, O
         MarkKind::NotLinearizable => CodeWords::of(lang).not_linearizable.to_owned(),
         MarkKind::Misstep => words.misstep.to_owned(),
         MarkKind::Leader(node) => fill(words.leads, &[("node", node)]),
-        MarkKind::Broken(property) => fill(words.broken, &[("property", &property_name(lang, *property))]),
+        MarkKind::Broken(property) => breach_label(lang, *property).to_owned(),
         MarkKind::Decision(value) => {
             let drawn = DrawnValue::new(value, colors);
             return (drawn.name.as_str().to_owned(), drawn.hue);

@@ -89,7 +89,10 @@ fn chart_options(props: &FlowProps, unfolded: &[Range<u64>]) -> ChartOptions {
         options.own_lines = Some(board.own_lines.clone());
     }
     options.unfolded = unfolded.to_vec();
-    options.story.clone_from(&run.story);
+    // A chain numbers its own steps.
+    if props.chain().is_none() {
+        options.story.clone_from(&run.story);
+    }
     options
 }
 

@@ -28,8 +28,9 @@ pub fn expectations_dialog(props: &DialogProps, page: &PageState) -> Html {
 pub fn expectation_list(props: &DialogProps, page: &PageState) -> Html {
     let list = |session: &Session| {
         let mut all = session.expectations();
+        let gave_up_at = all.iter().find(|it| session.ticks_waited(it).is_some()).map(|it| it.line);
         all.sort_by_key(|expected| expected.held != Some(false));
-        html! { <ul class="plain-list">{for all.iter().map(|expected| row(props, session, expected))}</ul> }
+        html! { <ul class="plain-list">{for all.iter().map(|it| row(props, session, it, gave_up_at))}</ul> }
     };
     match page.forecast_ahead() {
         Some(forecast) => list(&forecast.session),
@@ -37,7 +38,8 @@ pub fn expectation_list(props: &DialogProps, page: &PageState) -> Html {
     }
 }
 
-fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Html {
+/// `gave_up_at` is the line of the first `run until` that gave up.
+fn row(props: &DialogProps, session: &Session, expected: &ExpectationView, gave_up_at: Option<u32>) -> Html {
     let words = DialogLabels::of(props.lang);
     let (class, sign, verdict) = match expected.held {
         Some(true) => ("ok", Some(Icon::Check), words.expectation_met),
@@ -57,7 +59,9 @@ fn row(props: &DialogProps, session: &Session, expected: &ExpectationView) -> Ht
                     }
                     {go_to(props, moment)}
                 </p>
-                if let Some(waited) = session.ticks_waited(expected) {
+                if gave_up_at.is_some_and(|line| line < expected.line) {
+                    <p class="dim expectation-note">{VerdictWords::of(props.lang).after_giving_up}</p>
+                } else if let Some(waited) = session.ticks_waited(expected) {
                     <p class="dim expectation-note">{gave_up(VerdictWords::of(props.lang), waited)}</p>
                 }
             }
@@ -69,7 +73,7 @@ fn gave_up(words: &VerdictWords, waited_ticks: u64) -> String {
     if waited_ticks < QUIET_LIMIT_TICKS {
         return words.gave_up_idle.to_owned();
     }
-    fill(words.gave_up, &[("ticks", &QUIET_LIMIT_TICKS), ("more", &(5 * QUIET_LIMIT_TICKS))])
+    fill(words.gave_up, &[("ticks", &QUIET_LIMIT_TICKS)])
 }
 
 /// Renders a button that closes the dialog and seeks to `moment`.

@@ -15,7 +15,7 @@ use super::{
     CheckFrom, ExerciseView, GoalOptions, GoalRefusal, GoalSearch, LinkOptions, QuestionView, Review, Session, Words,
 };
 use crate::scenario::link::LinkError;
-use crate::scenario::{ComparisonMode, Scenario, Statement};
+use crate::scenario::{ComparisonMode, Scenario, ScriptLine, Statement};
 use attempt::model_attempts;
 use exercise::{GoalLine, exercise_view};
 use paxos_engine::node::NodeId;
@@ -24,6 +24,17 @@ use paxos_engine::sim::{Command, Moment};
 use question::{judge_questions, with_pick_line, without_question};
 use rules::Rules;
 use std::rc::Rc;
+
+/// The comment that answers an impossible puzzle. Links that were handed in contain it, so it must not change.
+const CANNOT_BE_DONE: &str = "My answer: it cannot be done.";
+
+impl Scenario {
+    /// Whether the scenario comes from [`Session::hand_in_impossible`].
+    #[doc(hidden)]
+    pub fn is_answered_impossible(&self) -> bool {
+        self.body.iter().any(|line| matches!(&line.what, Statement::Comment(text) if text.trim() == CANNOT_BE_DONE))
+    }
+}
 
 impl Session {
     /// Returns the questions of the current branch, including those after the cursor.
@@ -100,6 +111,14 @@ impl Session {
     /// Fails if the run is too large for a link.
     pub fn hand_in(&self) -> Result<String, LinkError> {
         self.link(LinkOptions { all_branches: false, here: true })
+    }
+
+    /// Returns the link with which a learner says that a puzzle cannot be solved.
+    #[doc(hidden)]
+    pub fn hand_in_impossible(&self) -> Result<String, LinkError> {
+        let mut answer = self.handout();
+        answer.body.push(ScriptLine { at: None, what: Statement::Comment(CANNOT_BE_DONE.to_owned()), line: 0 });
+        Session::new(answer).hand_in()
     }
 
     /// Returns the scenario's `allow`, minus the faults among the moves before the cursor. Ballots are counted for each

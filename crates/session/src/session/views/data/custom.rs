@@ -86,6 +86,7 @@ pub enum Blame {
     ActsOnOldTerm,
     ActsAfterRestart,
     ActsLate,
+    ActsOnTooFew,
     Restarts,
     TakesOffice,
     KeepsReacting,
