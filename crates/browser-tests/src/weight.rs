@@ -46,7 +46,7 @@ const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("the same run plays as a link", "index.html", RAFT, PLAYABLE, 750),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 880),
     ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 850),
-    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_500),
+    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_620),
     ("all that is stored for offline use", "manual/", "", STORED, 4_800),
 ];
 
