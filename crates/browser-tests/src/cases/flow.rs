@@ -156,7 +156,7 @@ async fn a_cut_is_a_wall_whose_overwritten_entry_says_why(fixture: Fixture) -> R
             .await?;
     stroke(&page, "mouse", &[label(&page, "deletes").await?]).await?;
     page.says("Why is x=1 overwritten on n1?").await?;
-    page.find("link", "Lesson 3.3").await?;
+    page.find("link", "Lesson 3.4").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -71,7 +71,7 @@ async fn the_welcome_screen_takes_a_drop_before_the_app_arrives(fixture: Fixture
     )
     .await?;
     fixture.site.clear_faults();
-    page.says("Solved. One vote decides nothing.").await?;
+    page.says("Solved. One vote of three decides nothing.").await?;
     page.says("n3 hears of no vote").await?;
     expect_no_violation(&page, "with a solved puzzle").await?;
     page.click("link", "Next").await?;
