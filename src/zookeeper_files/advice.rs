@@ -133,7 +133,6 @@ pub fn contradictions(lang: Lang, rescue: &Rescue) -> Vec<String> {
 }
 
 /// Says how little it means that the files need no rescue.
-#[doc(hidden)]
 pub fn pass(lang: Lang) -> &'static str {
     AdviceWords::of(lang).passes
 }

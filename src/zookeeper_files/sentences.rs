@@ -168,7 +168,6 @@ pub fn relation(lang: Lang, server: &Server, main: &Server, relation: Relation) 
 }
 
 /// Like [`relation`], but does not call two servers the same if their trees differ.
-#[doc(hidden)]
 pub fn comparison(lang: Lang, server: &Server, main: &Server, difference: &Difference) -> String {
     let is_unexplained = has_other_tree(difference) && tree_zxid(server) == tree_zxid(main);
     if difference.relation == Relation::Same && is_unexplained {
@@ -178,7 +177,6 @@ pub fn comparison(lang: Lang, server: &Server, main: &Server, difference: &Diffe
 }
 
 /// Warns if the two trees that differ are from different moments.
-#[doc(hidden)]
 pub fn compared_moments(lang: Lang, server: &Server, main: &Server, difference: &Difference) -> Option<String> {
     let [zxid, other] = [tree_zxid(server)?, tree_zxid(main)?];
     if zxid == other || !has_other_tree(difference) {
