@@ -136,7 +136,10 @@ fn an_explanation_names_the_crash_and_the_vote_and_mended_code_replays_the_run()
     ] {
         let finding = tested(&scenario("store", &code(name)), TEST_SEED, TEST_WORK).expect(name);
         let misstep = Misstep::of(&finding.scenario).expect(name);
-        assert!(misstep.words.en.contains(sentence) && misstep.source.as_ref().is_some_and(|it| it.starts_with(source)), "{misstep:?}");
+        assert!(
+            misstep.words.en.contains(sentence) && misstep.source.as_ref().is_some_and(|it| it.starts_with(source)),
+            "{misstep:?}"
+        );
         let replay = |script: &str| {
             let file = file(script, code(script));
             run_cli_with(&["run", "-", "--code", &file], format(&finding.scenario).as_bytes())

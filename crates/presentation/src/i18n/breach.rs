@@ -1,4 +1,4 @@
-//! Says in a few words what has happened when a property breaks. Its name says the opposite, as in "Every vote is safe".
+//! Says in a few words what has happened when a property breaks. Its name, such as "Every vote is safe", would not.
 
 use super::Lang;
 use super::code::CodeWords;
