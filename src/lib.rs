@@ -145,10 +145,10 @@
 //!
 //! # Downloads
 //!
-//! A release build splits the page's WebAssembly into a core and the parts in the session's `part.rs`.
-//! `page/state/parts.rs` says which parts an address or an action needs. If a download exceeds its limit,
-//! `target/split-report.txt` shows why each function is in its part. Browsers download each file in the packed form
-//! that `crates/xtask/src/site/pack.rs` writes.
+//! A release build splits the page's WebAssembly into a core and parts. The session's `part.rs` declares each part
+//! once, with its bases and its style sheet. `page/state/parts.rs` says which parts an address or an action needs. If a
+//! download exceeds its limit, `target/split-report.txt` shows why each function is in its part. Browsers download each
+//! file in the packed form that `crates/xtask/src/site/pack.rs` writes.
 //!
 #![doc = include_str!("extending.md")]
 

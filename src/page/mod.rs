@@ -27,7 +27,7 @@ pub(crate) mod widgets;
 pub use crate::compat::page::*;
 
 use browser::{loader, platform};
-use paxos_session::part;
+use paxos_session::part::{self, Part};
 use screens::app::App;
 use screens::frame::{Frame, FrameProps};
 use state::embed::Embed;
@@ -60,7 +60,7 @@ fn mount_when_loaded(root: web_sys::Element, embed: Option<Embed>) {
     match embed {
         Some(embed) => drop(yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { embed }).render()),
         None => part::page(|| {
-            store.adopt_saved_runs(loader::loaded().contains(PartSet::named(["gallery"])));
+            store.adopt_saved_runs(loader::loaded().has(Part::Gallery));
             yew::Renderer::<App>::with_root(root).render();
         }),
     }

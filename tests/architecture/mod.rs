@@ -19,6 +19,7 @@ const LAYERS: &[&[&str]] = &[
     &["engine/sim", "engine/search"],
     &["engine/specs"],
     &["session/part.rs"],
+    &["session/running.rs"],
     &["session/scenario"],
     &["session/chaos"],
     &["session/session"],
@@ -41,8 +42,13 @@ const LAYERS: &[&[&str]] = &[
 ];
 
 /// These files list all protocols, for `ProtocolName`, `with_protocol!`, the page's downloads and `ReasonView`.
-const REGISTRIES: [&str; 4] =
-    ["engine/specs/mod.rs", "protocols/lib.rs", "session/part.rs", "session/session/views/data/reason.rs"];
+const REGISTRIES: [&str; 5] = [
+    "engine/specs/mod.rs",
+    "protocols/lib.rs",
+    "session/part.rs",
+    "session/running.rs",
+    "session/session/views/data/reason.rs",
+];
 
 /// The shared files that may name a protocol, in addition to the registries. Remove entries; never add one.
 ///

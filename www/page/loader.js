@@ -5,10 +5,8 @@
   "use strict";
 
   /** The build fills this in. A debug build has only the core and the runtime.
-   * @type {Record<string, { file: string, bytes: number, bases: string[] }>} */
+   * @type {Record<string, { file: string, bytes: number, bases: string[], styles: string[] }>} */
   const PARTS = JSON.parse("__PARTS__");
-  /** Each of these parts has a style sheet of its name. */
-  const PARTS_WITH_STYLES = ["page", "practice", "tools"];
   /** A shorter wait shows nothing. */
   const SHORT_MILLISECONDS = 400;
   const RETRY_MILLISECONDS = 5000;
@@ -148,7 +146,7 @@
   /** @type {(name: string) => Promise<void>} */
   const part = once(async (name) => {
     const glue = name === "core" && Promise.all([module("../app.js"), style("rest.css")]);
-    const sheets = PARTS_WITH_STYLES.filter((one) => name === (one in PARTS ? one : "core")).map((one) => style(`${one}.css`));
+    const sheets = PARTS[name].styles.map(style);
     const [code, scripts] = await Promise.all([compiled(name), glue, ...sheets, ...PARTS[name].bases.map(part)]);
     // Another frame may have downloaded the core.
     letPartsStart();

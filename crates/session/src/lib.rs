@@ -11,6 +11,7 @@ pub mod chaos;
 mod compat;
 pub mod drill;
 pub mod part;
+pub mod running;
 pub mod scenario;
 mod session;
 

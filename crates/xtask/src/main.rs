@@ -8,6 +8,9 @@ mod archive;
 mod files;
 mod install;
 mod packages;
+#[allow(dead_code, reason = "only the page passes the gates")]
+#[path = "../../session/src/part.rs"]
+mod part;
 mod process;
 mod processor;
 mod progress;

@@ -1,6 +1,7 @@
 //! The connection to `www/page/loader.js`, which downloads the parts of the program.
 
 use crate::page::state::parts::PartSet;
+use paxos_session::part::Part;
 use std::cell::Cell;
 use wasm_bindgen::prelude::{Closure, JsValue, wasm_bindgen};
 
@@ -22,7 +23,11 @@ thread_local! {
 
 /// Keeps [`loaded`] up to date from now on.
 pub fn watch() {
-    let listener = |missing: String| LOADED.set(PartSet::ALL.without(PartSet::named(missing.split(' '))));
+    let listener = |missing: String| {
+        // The names also include the core, which is no part.
+        let missing = PartSet::of(missing.split(' ').filter_map(Part::named));
+        LOADED.set(PartSet::ALL.without(missing));
+    };
     watch_missing(&Closure::<dyn Fn(String)>::new(listener).into_js_value());
 }
 
@@ -32,8 +37,8 @@ pub fn loaded() -> PartSet {
 }
 
 /// Calls back once a part has arrived. boot.js starts its download when the page can be played.
-pub fn load_later(name: &str, then: impl FnOnce() + 'static) {
-    after_arrival(name, &Closure::once_into_js(then));
+pub fn load_later(part: Part, then: impl FnOnce() + 'static) {
+    after_arrival(part.name(), &Closure::once_into_js(then));
 }
 
 /// Downloads the parts, and tries again after a failure. The callback runs later even if they are all there.

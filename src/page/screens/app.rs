@@ -37,6 +37,7 @@ use paxos_presentation::i18n::flow::fixity_sentence;
 use paxos_presentation::i18n::practice::PracticeLink;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::edits::Fixity;
+use paxos_session::part::Part;
 use paxos_session::{Session, part};
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, component, hook, html, use_effect_with};
 
@@ -53,8 +54,8 @@ pub fn App() -> Html {
     // Below a stage, the flow follows later, into a place that is kept for it.
     let is_below_stage = arrangement.picture == Picture::Both && screen == Screen::Playground;
     let waits_for_flow = arrangement.picture != Picture::Stage && !is_below_stage || page.shown.facts.is_live;
-    let has_flow = use_part("flow", waits_for_flow);
-    use_later_part("flow");
+    let has_flow = use_part(Part::Flow, waits_for_flow);
+    use_later_part(Part::Flow);
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
     let flow_or_room = || {
         if has_flow {
@@ -66,7 +67,7 @@ pub fn App() -> Html {
     let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
     let has_dock = arrangement.picture != Picture::Stage && shows_dock(&controller, &page);
     use_authors_chain(&controller, &page, None);
-    use_later_part("panels");
+    use_later_part(Part::Panels);
     let is_puzzle = screen.has_stage() && controller.read(Session::has_puzzle);
     // The flow of an exercise shows the whole run at once.
     let is_timeless = arrangement.has_course_flow() && !screen.is_lesson() && !page.playing;

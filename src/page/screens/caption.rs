@@ -17,6 +17,7 @@ use paxos_presentation::i18n::navigation::GreetingWords;
 use paxos_presentation::i18n::shell::{bilingual, words};
 use paxos_presentation::i18n::timeline::TimelineWords;
 use paxos_protocols::with_protocol;
+use paxos_session::part::Part;
 use paxos_session::{Session, part};
 use yew::{Html, classes, html};
 
@@ -28,7 +29,7 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
     }
     let inquiry = super::outcome::inquiry(controller, page);
     let is_live =
-        page.shown.facts.is_live && page.editor.is_none() && !page.lecture && super::regions::has_part("flow");
+        page.shown.facts.is_live && page.editor.is_none() && !page.lecture && super::regions::has_part(Part::Flow);
     if let Some(text) = inquiry {
         return match is_live {
             true => part::flow(|| super::live::live_row(controller, page, Some(text))),

@@ -15,6 +15,7 @@ use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
+use paxos_session::part::Part;
 use paxos_session::views::figure::Subject;
 use paxos_session::views::outline::Outline;
 use paxos_session::views::value_colors::ValueColors;
@@ -46,7 +47,7 @@ pub fn use_authors_chain(controller: &RunController, page: &PageState, opening: 
 
 /// Renders the dock. Until the part `panels` has arrived, it only keeps its room.
 pub fn dock(controller: &RunController, page: &PageState) -> Html {
-    if !has_part("panels") {
+    if !has_part(Part::Panels) {
         return html! { <div class="dock" id="dock"></div> };
     }
     let outline = Shared::from(controller.read(Session::outline));

@@ -18,6 +18,7 @@ use paxos_engine::node::Value;
 use paxos_engine::sim::{Command, Moment};
 use paxos_presentation::explain::story_labels;
 use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::part::Part;
 use paxos_session::views::outline::Outline;
 use paxos_session::{Session, part};
 use yew::prelude::*;
@@ -65,7 +66,7 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     let moves = use_callback((controller.clone(), page.lang), |(target, tick), (controller, lang)| {
         part::panels(|| controller.read(|run| super::exercise::moves_at(run, &target, tick, *lang)))
     });
-    let has_moves = use_part("panels", is_exercise) && is_exercise && !read_only;
+    let has_moves = use_part(Part::Panels, is_exercise) && is_exercise && !read_only;
     let invited =
         page.shown.tour.as_ref().and_then(|tour| tour.awaited_move().cloned()).filter(|_| page.editor.is_none());
     let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());

@@ -16,6 +16,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{PreviewWords, preview_sentence};
+use paxos_session::part::Part;
 use paxos_session::views::outline::Outline;
 use paxos_session::why::{Fact, Step};
 use paxos_session::{Session, Slice, part};
@@ -58,7 +59,7 @@ pub fn inquiry(controller: &RunController, page: &PageState) -> Option<Html> {
     let has_subject = inquiry.chain().is_some() || inquiry.consequence().is_some();
     // A caption that opens a chain stays above it.
     let is_told = inquiry.is_authored() && controller.read(|run| run.caption_subject(&page.shown.view)).is_some();
-    (has_subject && !is_told && has_part("panels") && shows_dock(controller, page))
+    (has_subject && !is_told && has_part(Part::Panels) && shows_dock(controller, page))
         .then(|| part::panels(|| inquiry_text(controller, page)))
 }
 
@@ -95,7 +96,7 @@ fn why_button(controller: &RunController, question: Question, lang: Lang) -> Htm
 
 /// Renders the last outcome up to the cursor, with the sentence about the last event below it.
 pub fn with_last_outcome(controller: &RunController, page: &PageState, event: Html) -> Html {
-    if !(has_part("panels") && can_ask_why(controller, page)) {
+    if !(has_part(Part::Panels) && can_ask_why(controller, page)) {
         return html! { <p class="commentary">{event}</p> };
     }
     let outline = Shared::from(controller.read(Session::outline));

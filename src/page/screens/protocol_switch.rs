@@ -13,6 +13,7 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::navigation::{LiveWords, NavigationWords};
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_protocols::with_protocol;
+use paxos_session::part::Part;
 use paxos_session::scenario::{gallery_of, parse};
 use paxos_session::{View, part};
 use yew::{Html, html};
@@ -75,7 +76,7 @@ fn switch_to(controller: &RunController, protocol: ProtocolName, servers: u8) {
 
 fn open_story(controller: &RunController) {
     let (controller, protocol) = (controller.clone(), controller.shown().view.protocol);
-    loader::load(PartSet::named(["gallery"]), move || {
+    loader::load(PartSet::of([Part::Gallery]), move || {
         if let Some(scenario) = part::gallery(|| gallery_of(protocol).next()).and_then(|it| parse(it.text).ok()) {
             controller.open_example(scenario);
         }

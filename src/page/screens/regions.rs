@@ -29,7 +29,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ToolWords;
 use paxos_presentation::i18n::course::WelcomeWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
-use paxos_session::part;
+use paxos_session::part::{self, Part};
 use std::rc::Rc;
 use yew::{
     AttrValue, Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo,
@@ -70,7 +70,7 @@ pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool
 fn validator(controller: &RunController) -> CommandValidator {
     let reader = controller.clone();
     controller.command_validator().with_loss_previews(move |id, lang| {
-        (has_part("flow") && reader.page().workbench.greeting.is_none())
+        (has_part(Part::Flow) && reader.page().workbench.greeting.is_none())
             .then(|| part::flow(|| reader.read(|session| loss_preview(session, id, lang))))?
     })
 }
@@ -178,12 +178,12 @@ impl Regions {
 
 /// The stage shows a menu for its selection, and that menu may not have loaded yet.
 pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
-    page.selection.clone().filter(|_| has_part("panels"))
+    page.selection.clone().filter(|_| has_part(Part::Panels))
 }
 
 /// Whether this part of the program has arrived.
-pub fn has_part(name: &str) -> bool {
-    loader::loaded().contains(PartSet::named([name]))
+pub fn has_part(part: Part) -> bool {
+    loader::loaded().has(part)
 }
 
 #[hook]
@@ -216,11 +216,11 @@ fn use_debounced_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
 
 /// Downloads a part once it is needed. Returns whether it has arrived.
 #[hook]
-pub fn use_part(name: &'static str, is_needed: bool) -> bool {
-    let (is_loaded, render) = (has_part(name), use_force_update());
+pub fn use_part(part: Part, is_needed: bool) -> bool {
+    let (is_loaded, render) = (has_part(part), use_force_update());
     use_effect_with(is_needed && !is_loaded, move |is_missing| {
         if *is_missing {
-            loader::load(PartSet::named([name]), move || render.force_update());
+            loader::load(PartSet::of([part]), move || render.force_update());
         }
     });
     is_loaded
@@ -228,11 +228,11 @@ pub fn use_part(name: &'static str, is_needed: bool) -> bool {
 
 /// Renders again when a part has loaded in the background. Unlike [`use_part`], it shows no progress bar.
 #[hook]
-pub fn use_later_part(name: &'static str) {
+pub fn use_later_part(part: Part) {
     let render = use_force_update();
     use_effect_with((), move |()| {
-        if !has_part(name) {
-            loader::load_later(name, move || render.force_update());
+        if !has_part(part) {
+            loader::load_later(part, move || render.force_update());
         }
     });
 }
@@ -240,7 +240,7 @@ pub fn use_later_part(name: &'static str) {
 /// A dialog and a selection's menu need the part `panels` too.
 #[hook]
 pub fn use_panels(page: &PageState, shows_why: bool) -> bool {
-    use_part("panels", shows_why || page.dialog.is_some() || page.selection.is_some())
+    use_part(Part::Panels, shows_why || page.dialog.is_some() || page.selection.is_some())
 }
 
 /// Memoizes the inspector panel. `shown` is `None` in layouts without one.

@@ -1,7 +1,6 @@
 //! Makes an edit of the flow. A long run is played in slices first, while the flow shows the part that is on screen.
 
 use super::model::Shared;
-use super::parts::PartSet;
 use super::run::RefreshCause;
 use super::why::{EditAnswer, Inquiry, Question, WhyAction};
 use super::{
@@ -9,6 +8,7 @@ use super::{
 };
 use paxos_engine::sim::{Command, Moment};
 use paxos_session::edits::{Change, Edit, Trial};
+use paxos_session::part::Part;
 use paxos_session::{Slice, part};
 
 /// An edit whose run is still being played.
@@ -73,7 +73,7 @@ impl AppState {
         };
         let old = Shared::from(self.session().outline());
         let Some(consequence) = trial.advance(&mut Slice::endless()).filter(|_| self.edit(&edit)) else { return };
-        if self.conditions.loaded.contains(PartSet::named(["panels"])) {
+        if self.conditions.loaded.has(Part::Panels) {
             part::panels(|| self.session().outline().adopt_chains(&old, trial.unchanged_events()));
         }
         // A puzzle's screen decides what to tell.
@@ -154,7 +154,7 @@ impl AppState {
     }
 
     pub(super) fn has_flow(&self) -> bool {
-        self.conditions.loaded.contains(PartSet::named(["flow"]))
+        self.conditions.loaded.has(Part::Flow)
     }
 
     pub(super) fn propose_earlier(&mut self) {

@@ -1,4 +1,4 @@
-//! Which parts of the program a run, an address or an action needs. [`crate::part`] has the gates to them.
+//! Which parts of the program a run, an address or an action needs. [`Part`] declares them.
 //!
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
@@ -9,28 +9,11 @@ use super::storage::{Startup, Visit};
 use super::{Action, AppState, Dialog, EditorAction, PageAction, PageEffect, RunAction, WorkbenchAction};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::course::Panel;
+use paxos_session::part::Part;
 use paxos_session::scenario::Scenario;
 use paxos_session::scenario::link::{self, ShortAddress};
 use std::ops::BitOr;
 
-/// The parts besides the protocols.
-const NAMES: [&str; 15] = [
-    "flow",
-    "panels",
-    "page",
-    "gallery",
-    "comparison",
-    "questions",
-    "course",
-    "puzzles",
-    "practice",
-    "contents",
-    "editor",
-    "check",
-    "print",
-    "tools",
-    "runtime",
-];
 /// If more actions wait, the oldest is dropped.
 const MAX_WAITING_ACTIONS: usize = 32;
 
@@ -39,19 +22,27 @@ pub struct PartSet(u32);
 
 impl PartSet {
     pub const NONE: Self = Self(0);
-    pub const ALL: Self = Self((1 << (NAMES.len() + ProtocolName::ALL.len())) - 1);
+    /// The page never waits for the encoder of a GIF.
+    pub const ALL: Self = Self(((1 << Part::ALL.len()) - 1) & !(1 << Part::Gif as u32));
 
-    fn all_names() -> impl Iterator<Item = &'static str> {
-        NAMES.into_iter().chain(ProtocolName::ALL.map(ProtocolName::word))
+    pub fn of(parts: impl IntoIterator<Item = Part>) -> Self {
+        Self(parts.into_iter().fold(0, |bits, part| bits | 1 << part as u32))
     }
 
-    pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Self {
-        let indices = names.into_iter().filter_map(|name| Self::all_names().position(|known| known == name));
-        Self(indices.fold(0, |bits, index| bits | 1 << index))
+    fn with_bases(part: Part) -> Self {
+        Self::of(part.bases().iter().copied()) | part
+    }
+
+    pub fn parts(self) -> impl Iterator<Item = Part> {
+        Part::ALL.iter().copied().filter(move |part| self.has(*part))
     }
 
     pub fn names(self) -> Vec<&'static str> {
-        Self::all_names().zip(0..).filter(|(_, index)| self.0 & 1 << index != 0).map(|(name, _)| name).collect()
+        self.parts().map(Part::name).collect()
+    }
+
+    pub fn has(self, part: Part) -> bool {
+        self.contains(Self::of([part]))
     }
 
     pub fn without(self, other: Self) -> Self {
@@ -62,35 +53,35 @@ impl PartSet {
         other.without(self) == Self::NONE
     }
 
-    fn when(self, condition: bool) -> Self {
+    pub fn when(self, condition: bool) -> Self {
         if condition { self } else { Self::NONE }
     }
 
     fn of_protocol(protocol: ProtocolName) -> Self {
-        Self::named([protocol.word()]) | Self::named(["runtime"]).when(protocol == ProtocolName::of_code())
+        Self::of([protocol.into()]) | Self::of([Part::Runtime]).when(protocol == ProtocolName::of_code())
     }
 
     pub fn of_scenario(scenario: &Scenario) -> Self {
-        let compared = |protocol| Self::named(["comparison"]) | Self::of_protocol(protocol);
+        let compared = |protocol| Self::of([Part::Comparison]) | Self::of_protocol(protocol);
         let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| compared(it.protocol));
         // A wrong answer's detour is a comparison run.
-        let detours = Self::named(["comparison"]).when(scenario.has_questions());
-        let questions = Self::named(["questions"]).when(scenario.asks_anything()) | detours;
+        let detours = Self::of([Part::Comparison]).when(scenario.has_questions());
+        let questions = Self::of([Part::Questions]).when(scenario.asks_anything()) | detours;
         Self::of_protocol(scenario.settings.protocol)
             | beside
             | questions
-            | Self::named(["course"]).when(scenario.is_exercise())
+            | Self::of([Part::Course]).when(scenario.is_exercise())
             | Self::of_puzzles().when(scenario.is_puzzle())
-            | Self::named(["flow", "panels"]).when(scenario.has_explained_caption())
+            | Self::of([Part::Flow, Part::Panels]).when(scenario.has_explained_caption())
     }
 
     fn of_puzzles() -> Self {
-        Self::named(["puzzles", "flow", "panels", "questions", "course"])
+        Self::with_bases(Part::Puzzles)
     }
 
     /// Returns `None` if the link is broken. Only the gallery knows what a short address needs.
     fn of_link(link: &str, loaded: Self) -> Option<Self> {
-        let gallery = Self::named(["gallery"]);
+        let gallery = Self::of([Part::Gallery]);
         match ShortAddress::find(link) {
             Some(_) if !loaded.contains(gallery) => Some(gallery),
             Some(address) => address.scenario().ok().map(|scenario| Self::of_scenario(&scenario)),
@@ -114,18 +105,18 @@ impl PartSet {
 
     /// The editor while it shows only code, which cannot choose another protocol.
     pub fn of_code_editor() -> Self {
-        Self::named(["editor", "gallery", "questions", "course"]) | Self::of_protocol(ProtocolName::of_code())
+        Self::with_bases(Part::Editor) | Self::of_protocol(ProtocolName::of_code())
     }
 
     fn of_course_screen(screen: CourseScreen, loaded: Self) -> Self {
         match screen {
             // These pages replay the questions of earlier lessons.
             CourseScreen::Summary(_) | CourseScreen::QuizResult => {
-                Self::ALL.without(Self::named(["practice", "editor", "check", "print", "tools"]))
+                Self::ALL.without(Self::of([Part::Practice, Part::Editor, Part::Check, Part::Print, Part::Tools]))
             }
-            CourseScreen::Practice(_) => Self::named(["practice"]) | Self::of_protocol(ProtocolName::default()),
+            CourseScreen::Practice(_) => Self::of([Part::Practice]) | Self::of_protocol(ProtocolName::default()),
             CourseScreen::Contents | CourseScreen::Glossary => {
-                Self::named(["contents", "gallery"]) | Self::of_protocol(ProtocolName::default())
+                Self::of([Part::Contents, Part::Gallery]) | Self::of_protocol(ProtocolName::default())
             }
             CourseScreen::Level(_) => Self::of_code_editor(),
             // Only its text says which protocol a puzzle needs. The first ones need the default.
@@ -138,14 +129,14 @@ impl PartSet {
                 let has_panels = has_flow || matches!(screen, CourseScreen::Exercise(..) | CourseScreen::Dare(_));
                 let run =
                     screen.scenario().map_or(Self::of_protocol(ProtocolName::default()), |it| Self::of_scenario(&it));
-                run | Self::named(["panels"]).when(has_panels) | Self::named(["flow"]).when(has_flow)
+                run | Self::of([Part::Panels]).when(has_panels) | Self::of([Part::Flow]).when(has_flow)
             }
         }
     }
 
     /// Returns `None` unless the address names a screen. Only the course knows what its screens need.
     fn of_screen(visit: &Visit, loaded: Self) -> Option<Self> {
-        let (fragment, course) = (visit.entry.link.as_deref()?, Self::named(["course"]));
+        let (fragment, course) = (visit.entry.link.as_deref()?, Self::of([Part::Course]));
         if paxos_presentation::plan::form::is_address(fragment) {
             return Some(Self::ALL);
         }
@@ -154,7 +145,7 @@ impl PartSet {
         }
         let screen = CourseScreen::from_fragment(fragment)?;
         let saved = visit.saved_run.as_ref().and_then(|run| Self::of_link(&run.link, loaded));
-        Some(Self::of_course_screen(screen, loaded) | Self::named(["questions"]) | saved.unwrap_or(Self::NONE))
+        Some(Self::of_course_screen(screen, loaded) | Self::of([Part::Questions]) | saved.unwrap_or(Self::NONE))
     }
 
     /// An empty run of the default protocol stands in for one with stuck code.
@@ -173,19 +164,19 @@ impl PartSet {
             || visit.entry.link.iter().flat_map(|it| link::decode(it)).any(|link| link.by_hand.contains(&true));
         let needed = match (embed, expected) {
             (None, _) => {
-                Self::named(["page"])
+                Self::of([Part::Page])
                     | Self::of_screen(visit, loaded).unwrap_or_else(|| {
                         run()
-                            | Self::named(["gallery"])
-                            | Self::named(["flow"]).when(greets())
-                            | Self::named(["panels"]).when(startup.panels.why)
+                            | Self::of([Part::Gallery])
+                            | Self::of([Part::Flow]).when(greets())
+                            | Self::of([Part::Panels]).when(startup.panels.why)
                     })
             }
             (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
             (Some(_), None) => run(),
         };
-        let flow = Self::named(["flow"]).when(embed.is_some_and(|embed| embed.show == FrameView::Diagram));
-        let chain = Self::named(["panels"]).when(embed.is_some_and(|embed| embed.opens_chain));
+        let flow = Self::of([Part::Flow]).when(embed.is_some_and(|embed| embed.show == FrameView::Diagram));
+        let chain = Self::of([Part::Panels]).when(embed.is_some_and(|embed| embed.opens_chain));
         (needed | flow | chain | Self::of_stuck_code(visit)).without(loaded)
     }
 }
@@ -195,6 +186,14 @@ impl BitOr for PartSet {
 
     fn bitor(self, other: Self) -> Self {
         Self(self.0 | other.0)
+    }
+}
+
+impl BitOr<Part> for PartSet {
+    type Output = Self;
+
+    fn bitor(self, part: Part) -> Self {
+        self | Self::of([part])
     }
 }
 
@@ -208,11 +207,11 @@ impl Dialog {
 impl AppState {
     /// A frame never compares its run with the gallery, and the course has not always loaded it.
     pub(super) fn has_gallery(&self) -> bool {
-        !self.route.is_embedded && self.conditions.loaded.contains(PartSet::named(["gallery"]))
+        !self.route.is_embedded && self.conditions.loaded.has(Part::Gallery)
     }
 
     fn parts_for(&self, action: &Action) -> PartSet {
-        let playground = PartSet::named(["gallery", "flow"]).when(!self.route.is_embedded);
+        let playground = PartSet::of([Part::Gallery, Part::Flow]).when(!self.route.is_embedded);
         match action {
             Action::Route(RouteAction::Navigated(visit)) if visit.entry.has_same_run(&self.route.entry) => {
                 PartSet::NONE
@@ -236,7 +235,7 @@ impl AppState {
             Action::Page(PageAction::Dialog(Some(Dialog::Check | Dialog::CheckMistake)))
                 if self.page.shown.view.variants.is_empty() =>
             {
-                PartSet::named(["panels", "check"])
+                PartSet::of([Part::Panels, Part::Check])
             }
             Action::Page(PageAction::Dialog(Some(dialog))) => PartSet::ALL.when(dialog.is_tool()),
             Action::Editor(
@@ -248,8 +247,8 @@ impl AppState {
             ) => PartSet::ALL,
             Action::Editor(EditorAction::OpenCode) if self.run.writing.restored.is_some() => PartSet::ALL,
             Action::Editor(_) => PartSet::of_code_editor(),
-            Action::Workbench(WorkbenchAction::Why(_)) => PartSet::named(["flow", "panels"]),
-            Action::Workbench(action) => PartSet::named(["flow"]).when(action.needs_flow()),
+            Action::Workbench(WorkbenchAction::Why(_)) => PartSet::of([Part::Flow, Part::Panels]),
+            Action::Workbench(action) => PartSet::of([Part::Flow]).when(action.needs_flow()),
             _ => PartSet::NONE,
         }
     }

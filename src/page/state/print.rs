@@ -10,6 +10,7 @@ use paxos_export::picture::strip::printout;
 use paxos_presentation::drawing::options::{FrameView, opens_chain};
 use paxos_presentation::i18n::Lang;
 use paxos_session::Session;
+use paxos_session::part::Part;
 use paxos_session::scenario::{first_scenario, parse};
 
 /// Returns the parts that a request needs. Ask again once they have loaded.
@@ -17,10 +18,10 @@ pub fn needed_parts(request: &str, loaded: PartSet) -> PartSet {
     let mut fields = request.splitn(5, '\t').skip(3);
     let show = fields.next().unwrap_or_default();
     let of_run = fields.next().and_then(|run| PartSet::of_request(run, loaded));
-    let of_view = [(FrameView::from_word(show) == Some(FrameView::Diagram), "flow"), (opens_chain(show), "panels")];
-    PartSet::named(["print"])
-        | PartSet::named(of_view.into_iter().filter_map(|(is_needed, name)| is_needed.then_some(name)))
-        | of_run.unwrap_or_else(|| PartSet::named([ProtocolName::default().word()]))
+    PartSet::of([Part::Print])
+        | PartSet::of([Part::Flow]).when(FrameView::from_word(show) == Some(FrameView::Diagram))
+        | PartSet::of([Part::Panels]).when(opens_chain(show))
+        | of_run.unwrap_or_else(|| PartSet::of([ProtocolName::default().into()]))
 }
 
 /// Returns the strip of the run, or `None` if the run cannot be read.
@@ -47,7 +48,7 @@ mod tests {
         let mut loaded = PartSet::NONE;
         // The gallery tells what a short address needs.
         for _ in 0..3 {
-            MISSING.set(PartSet::ALL.without(loaded).names());
+            MISSING.set(PartSet::ALL.without(loaded).parts().collect());
             loaded = loaded | needed_parts(request, loaded);
         }
         let stills = printed_strip(request).expect("a run");

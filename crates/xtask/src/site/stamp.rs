@@ -6,6 +6,7 @@ use super::texts::Texts;
 use super::{editor, offline, pack, pages, runtime, www};
 use crate::files;
 use crate::install::rust::Toolchain;
+use crate::part::Part;
 use crate::process::{Run, in_parallel};
 use crate::progress::step;
 use crate::split::{self, PartFile};
@@ -17,9 +18,8 @@ use std::path::{Path, PathBuf};
 pub const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
-/// The files in `www/` that a first visit waits for.
-const MINIFIED: &str =
-    "../app.js frame.css boot.css boot.js frame.js loader.js page.css rest.css shell.js style.css tools.css";
+/// The files in `www/` that a first visit waits for, besides the style sheets of the parts.
+const MINIFIED: &str = "../app.js frame.css boot.css boot.js frame.js loader.js rest.css shell.js style.css";
 
 /// The modules that only `embed.js`, `blocks.js`, `unpack.js` and `unpacking.js` import.
 const BUNDLED_MODULES: &str =
@@ -54,14 +54,17 @@ pub fn trunk_hook() -> Result<()> {
 
 /// A release build also gets its plain pages.
 pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
-    let parts = if release { split_and_optimize(plan, folder)? } else { vec![PartFile::core()] };
+    let parts = if release { split_and_optimize(plan, folder)? } else { vec![PartFile::whole()] };
     let ending =
         if release { step("packing the WebAssembly", || pack::all(folder).map(|()| pack::ENDING))? } else { "" };
     list_parts(folder, parts, ending)?;
     let id = step("scripts and styles", || {
         let id = bundle(folder)?;
-        for file in MINIFIED.split(' ').filter(|_| release).map(|name| folder.join("www").join(name)) {
-            files::write(&file, editor::minified(&file, &[])?)?;
+        if release {
+            for name in MINIFIED.split(' ').chain(split::style_sheets()) {
+                let file = folder.join("www").join(name);
+                files::write(&file, editor::minified(&file, &[])?)?;
+            }
         }
         Ok(id)
     })?;
@@ -98,12 +101,17 @@ fn list_parts(folder: &Path, parts: Vec<PartFile>, ending: &str) -> Result<()> {
     for file in ["www/download.js", "data.html"] {
         files::edit(&folder.join(file), |text| Ok(text.replace("__PACKED__", ending)))?;
     }
-    let runtime = PartFile { name: "runtime".to_owned(), file: runtime::FILE.to_owned(), bases: Vec::new() };
-    let entries = parts.into_iter().chain([runtime]).map(|PartFile { name, file, bases }| {
+    let runtime = PartFile {
+        name: Part::Runtime.name(),
+        file: runtime::FILE.to_owned(),
+        bases: Vec::new(),
+        style_sheets: Vec::new(),
+    };
+    let entries = parts.into_iter().chain([runtime]).map(|PartFile { name, file, bases, style_sheets }| {
         let file = file + ending;
         // `./dev serve` builds the runtime later.
         let bytes = folder.join(&file).metadata().map_or(0, |file| file.len());
-        (name, json!({ "file": file, "bytes": bytes, "bases": bases }))
+        (name.to_owned(), json!({ "file": file, "bytes": bytes, "bases": bases, "styles": style_sheets }))
     });
     let list = serde_json::Value::Object(entries.collect()).to_string();
     files::edit(&folder.join("www/loader.js"), |script| Ok(script.replace("JSON.parse(\"__PARTS__\")", &list)))
@@ -152,7 +160,8 @@ fn bundle(folder: &Path) -> Result<String> {
 /// Moves each imported style sheet into those that import it.
 fn inline_imports(folder: &Path) -> Result<()> {
     let mut imported = std::collections::BTreeSet::new();
-    for sheet in ["style.css", "rest.css", "page.css", "tools.css", "data.css"].map(|name| folder.join(name)) {
+    for name in ["style.css", "rest.css", "data.css"].into_iter().chain(split::style_sheets()) {
+        let sheet = folder.join(name);
         let mut inlined = String::new();
         for line in files::read_text(&sheet)?.lines() {
             let file =

@@ -1,58 +1,56 @@
 //! Decides what each part contains, by following calls and pointers from its gates.
 
+use super::CORE;
 use super::linked::{Item, Linked};
 use super::module::{Function, Module};
-use super::{CORE, bases};
+use crate::part::Part;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use wasmparser::ExternalKind;
 
-/// The gates of one part.
-#[derive(Default)]
-pub struct Gates {
-    slots: Vec<Item>,
-    is_protocol: bool,
-}
+/// The slots of each part's gates.
+type Gates = BTreeMap<Part, Vec<Item>>;
 
-pub struct Part<'a> {
-    pub name: &'a str,
-    pub bases: Vec<&'a str>,
+/// What the core or one part contains.
+pub struct Piece {
+    pub name: &'static str,
+    pub bases: Vec<&'static str>,
     /// Each item, with the function through which the search found it.
     pub items: BTreeMap<Item, Option<u32>>,
 }
 
-impl Part<'_> {
+impl Piece {
     pub fn functions(&self) -> impl Iterator<Item = u32> {
         self.items.keys().filter_map(|item| if let Item::Function(index) = item { Some(*index) } else { None })
     }
 }
 
 /// Moves the body of each gate into a new function, which the gate calls through a new slot of the table.
-pub fn cut_at_gates(module: &mut Module<'_>) -> BTreeMap<String, Gates> {
-    let mut all = BTreeMap::<String, Gates>::new();
+pub fn cut_at_gates(module: &mut Module<'_>) -> Gates {
+    let mut all = Gates::new();
     for (position, index) in module.own().enumerate() {
-        let Some((part, is_protocol)) = part_of_gate(&module.functions[position].name) else { continue };
+        let Some(part) = part_of_gate(&module.functions[position].name) else { continue };
         let (slot, ty) = (module.add_slot(module.own().end), module.function_types[index as usize]);
         let mut call = wasm_encoder::Function::new([]);
         for parameter in 0..module.types[ty as usize].params().len() as u32 {
             call.instructions().local_get(parameter);
         }
         call.instructions().i32_const(slot as i32).call_indirect(0, ty).end();
-        let gate = Function { body: call.into_raw_body(), name: format!("gate to {part}"), ..Function::default() };
+        let name = format!("gate to {}", part.name());
+        let gate = Function { body: call.into_raw_body(), name, ..Function::default() };
         let behind = std::mem::replace(&mut module.functions[position], gate);
         module.functions.push(behind);
         module.function_types.push(ty);
-        all.entry(part).or_insert(Gates { is_protocol, ..Gates::default() }).slots.push(Item::Slot(slot));
+        all.entry(part).or_default().push(Item::Slot(slot));
     }
     all
 }
 
-/// Returns the part that a function is a gate to, and whether that part is a protocol.
-fn part_of_gate(function: &str) -> Option<(String, bool)> {
+/// Returns the part that a function is a gate to.
+fn part_of_gate(function: &str) -> Option<Part> {
     // Generic arguments or LLVM's number may follow the path.
     let path = function.split(['<', '.']).next()?.trim_end_matches(':');
     match path.split("::").collect::<Vec<_>>()[..] {
-        ["paxos_session", "part", name] => Some((name.to_owned(), false)),
-        ["paxos_session", "part", "protocol", name] => Some((name.to_owned(), true)),
+        ["paxos_session", "part", name] | ["paxos_session", "part", "protocol", name] => Part::named(name),
         _ => None,
     }
 }
@@ -65,26 +63,25 @@ pub struct Graph<'a> {
 
 impl Graph<'_> {
     /// Returns the core and the parts. Each comes after its bases.
-    pub fn divide<'g>(self, gates: &'g BTreeMap<String, Gates>) -> Vec<Part<'g>> {
-        let all: Vec<_> = [CORE].into_iter().chain(gates.keys().map(String::as_str)).collect();
-        let mut ordered: Vec<_> = gates.iter().map(|(name, gates)| (name, gates, bases(name, &all))).collect();
-        ordered.sort_by_key(|(.., bases)| bases.len());
-        let mut parts = vec![Part { name: CORE, bases: Vec::new(), items: self.core(gates) }];
-        for (name, gates, bases) in ordered {
-            let mut items = self.reach(&gates.slots);
-            for base in parts.iter().filter(|part| bases.contains(&part.name)) {
+    pub fn divide(self, gates: &Gates) -> Vec<Piece> {
+        let mut pieces = vec![Piece { name: CORE, bases: Vec::new(), items: self.core(gates) }];
+        for (part, slots) in gates {
+            let mut bases = vec![CORE];
+            bases.extend(part.bases().iter().map(|base| base.name()));
+            let mut items = self.reach(slots);
+            for base in pieces.iter().filter(|piece| bases.contains(&piece.name)) {
                 items.retain(|item, _| !base.items.contains_key(item));
             }
-            parts.push(Part { name, bases, items });
+            pieces.push(Piece { name: part.name(), bases, items });
         }
-        parts
+        pieces
     }
 
-    fn core(self, gates: &BTreeMap<String, Gates>) -> BTreeMap<Item, Option<u32>> {
+    fn core(self, gates: &Gates) -> BTreeMap<Item, Option<u32>> {
         let exports = self.module.exports.iter().filter(|export| export.kind == ExternalKind::Func);
         let functions = exports.map(|export| export.index).chain(0..self.module.own().start).map(Item::Function);
         let roots: Vec<_> = functions.chain(self.linked.roots.iter().copied()).collect();
-        let protocols = gates.values().filter(|gates| gates.is_protocol).map(|gates| self.reach(&gates.slots));
+        let protocols = Part::PROTOCOLS.iter().filter_map(|part| gates.get(part)).map(|slots| self.reach(slots));
         let common = protocols.reduce(|all, one| all.into_iter().filter(|(item, _)| one.contains_key(item)).collect());
         common.into_iter().flatten().chain(self.reach(&roots)).collect()
     }
@@ -122,7 +119,7 @@ impl Graph<'_> {
     }
 
     /// Lists the functions and statics of each part by size, each with a function that uses it.
-    pub fn report(self, parts: &[Part<'_>]) -> String {
+    pub fn report(self, parts: &[Piece]) -> String {
         let mut lines = Vec::new();
         for part in parts {
             for (item, user) in &part.items {
@@ -176,6 +173,6 @@ mod tests {
             let holders = parts.iter().filter(|part| part.items.contains_key(&Item::Function(index)));
             holders.map(|part| part.name).collect::<Vec<_>>().join(" ")
         };
-        assert_eq!([0, 1, 5, 6, 7, 8].map(holders), ["core", "core", "core", "page raft", "page", "editor"]);
+        assert_eq!([0, 1, 5, 6, 7, 8].map(holders), ["core", "core", "core", "raft page", "page", "editor"]);
     }
 }

@@ -1,7 +1,7 @@
 //! Encodes the core or a part as a WebAssembly file.
 
 use super::CORE;
-use super::divide::{Graph, Part};
+use super::divide::{Graph, Piece};
 use super::linked::Item;
 use anyhow::{Context, Result};
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,7 +31,7 @@ impl Reencode for Renumber {
 
 pub struct Encoder<'a> {
     graph: Graph<'a>,
-    parts: &'a [Part<'a>],
+    parts: &'a [Piece],
     /// The functions that each part imports.
     imports: BTreeMap<&'a str, BTreeSet<u32>>,
     /// The memory's name differs between builds, so that the files of two builds cannot link.
@@ -39,8 +39,8 @@ pub struct Encoder<'a> {
 }
 
 impl<'a> Encoder<'a> {
-    pub fn new(graph: Graph<'a>, parts: &'a [Part<'a>], build: u32) -> Self {
-        let imports_of = |part: &Part<'_>| {
+    pub fn new(graph: Graph<'a>, parts: &'a [Piece], build: u32) -> Self {
+        let imports_of = |part: &Piece| {
             let used = part.items.keys().flat_map(|item| graph.used_by(*item));
             let missing = used.filter(|item| !part.items.contains_key(item));
             missing.filter_map(|item| if let Item::Function(index) = item { Some(index) } else { None }).collect()
@@ -49,7 +49,7 @@ impl<'a> Encoder<'a> {
         Self { graph, parts, imports, memory: format!("memory of {build:08x}") }
     }
 
-    pub fn encode(&self, part: &Part<'_>) -> Result<Vec<u8>> {
+    pub fn encode(&self, part: &Piece) -> Result<Vec<u8>> {
         let module = self.graph.module;
         let mut renumber = Renumber(self.imports[part.name].iter().copied().chain(part.functions()).zip(0..).collect());
         let mut types = TypeSection::new();
@@ -74,7 +74,7 @@ impl<'a> Encoder<'a> {
         Ok(file.finish())
     }
 
-    fn imports(&self, part: &Part<'_>, renumber: &mut Renumber) -> Result<ImportSection> {
+    fn imports(&self, part: &Piece, renumber: &mut Renumber) -> Result<ImportSection> {
         let (module, mut section) = (self.graph.module, ImportSection::new());
         if part.name == CORE {
             for import in &module.imports {
@@ -119,7 +119,7 @@ impl<'a> Encoder<'a> {
     }
 
     /// Exports the functions that later parts import.
-    fn exports(&self, part: &Part<'_>, renumber: &Renumber) -> ExportSection {
+    fn exports(&self, part: &Piece, renumber: &Renumber) -> ExportSection {
         let later: Vec<_> = self.parts.iter().filter(|other| other.bases.contains(&part.name)).collect();
         let mut section = ExportSection::new();
         for index in part.functions().filter(|index| later.iter().any(|other| self.imports[other.name].contains(index)))
@@ -130,7 +130,7 @@ impl<'a> Encoder<'a> {
     }
 
     /// Fills the function table, with one segment for each run of consecutive slots.
-    fn elements(&self, part: &Part<'_>, renumber: &Renumber) -> ElementSection {
+    fn elements(&self, part: &Piece, renumber: &Renumber) -> ElementSection {
         let all = self.graph.module.slots.iter();
         let slots: Vec<_> = all.filter(|(slot, _)| part.items.contains_key(&Item::Slot(**slot))).collect();
         let mut section = ElementSection::new();
@@ -142,7 +142,7 @@ impl<'a> Encoder<'a> {
     }
 
     /// The core also gets the bytes that belong to no static. Nobody needs to write zeros.
-    fn data(&self, part: &Part<'_>) -> DataSection {
+    fn data(&self, part: &Piece) -> DataSection {
         let Graph { module, linked } = self.graph;
         let bytes = |addresses: &std::ops::Range<u32>| addresses.start as usize..addresses.end as usize;
         let ends = module.data.iter().map(|data| data.address as usize + data.bytes.len());

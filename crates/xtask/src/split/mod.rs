@@ -5,7 +5,7 @@
 //!
 //! 1. The core has everything that the program can reach without passing a gate.
 //! 2. The core also has what all protocols need, because every run needs one.
-//! 3. A part has everything that its gates can reach, except for what the core and the part's [`bases`] have.
+//! 3. A part has everything that its gates can reach, except for what the core and the part's bases have.
 //!
 //! Two parts may therefore each carry a copy of a function or a constant. Only a gate can ever call missing code.
 //!
@@ -19,6 +19,7 @@ mod module;
 pub mod order;
 
 use crate::files;
+use crate::part::Part;
 use anyhow::{Context, Result};
 use linked::Linked;
 use module::Module;
@@ -26,36 +27,38 @@ use std::path::Path;
 
 const CORE: &str = "core";
 
-/// Returns the parts that load before this one, and that it may call. The page never needs the part without them.
-fn bases<'a>(part: &str, all: &[&'a str]) -> Vec<&'a str> {
-    match part {
-        CORE => vec![],
-        "check" => vec![CORE, "panels"],
-        "course" => vec![CORE, "questions"],
-        "puzzles" => vec![CORE, "questions", "course", "flow", "panels"],
-        "practice" => vec![CORE, "questions", "course", "synod", "raft"],
-        "contents" | "editor" => vec![CORE, "page", "gallery", "questions", "course"],
-        "tools" => all.iter().copied().filter(|other| ![part, "gif"].contains(other)).collect(),
-        _ => vec![CORE],
-    }
-}
-
 /// A file of the program, as the loader sees it.
 pub struct PartFile {
-    pub name: String,
+    pub name: &'static str,
     pub file: String,
-    pub bases: Vec<String>,
+    pub bases: Vec<&'static str>,
+    pub style_sheets: Vec<&'static str>,
 }
 
 impl PartFile {
-    pub fn core() -> Self {
-        Self::new(CORE, &[])
+    fn core() -> Self {
+        Self { name: CORE, file: "app_bg.wasm".to_owned(), bases: Vec::new(), style_sheets: Vec::new() }
     }
 
-    fn new(name: &str, bases: &[&str]) -> Self {
-        let file = if name == CORE { "app_bg.wasm".to_owned() } else { format!("part-{name}.wasm") };
-        Self { name: name.to_owned(), file, bases: bases.iter().map(|base| (*base).to_owned()).collect() }
+    /// The program of a build that is not split.
+    pub fn whole() -> Self {
+        Self { style_sheets: style_sheets().collect(), ..Self::core() }
     }
+
+    fn of(piece: &divide::Piece) -> Self {
+        let Some(part) = Part::named(piece.name) else { return Self::core() };
+        Self {
+            name: piece.name,
+            file: format!("part-{}.wasm", piece.name),
+            bases: piece.bases.clone(),
+            style_sheets: Vec::from_iter(part.style_sheet()),
+        }
+    }
+}
+
+/// Returns the style sheets of all parts.
+pub fn style_sheets() -> impl Iterator<Item = &'static str> {
+    Part::ALL.iter().filter_map(|part| part.style_sheet())
 }
 
 /// Splits wasm-bindgen's output in `folder`. `linker_output` is wasm-bindgen's input, linked with `--emit-relocs`.
@@ -68,8 +71,9 @@ pub fn split(folder: &Path, linker_output: &Path) -> Result<Vec<PartFile>> {
     let parts = graph.divide(&gates);
     files::write(files::target().join("split-report.txt"), graph.report(&parts))?;
     let encoder = encode::Encoder::new(graph, &parts, files::fingerprint(&bytes));
-    let write = |part: &divide::Part<'_>| {
-        let (listed, bytes) = (PartFile::new(part.name, &part.bases), encoder.encode(part)?);
+    let write = |part: &divide::Piece| {
+        let listed = PartFile::of(part);
+        let bytes = encoder.encode(part)?;
         wasmparser::Validator::new().validate_all(&bytes).with_context(|| format!("{} is invalid", listed.file))?;
         files::write(folder.join(&listed.file), bytes).map(|()| listed)
     };

@@ -40,7 +40,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_session::View;
 use paxos_session::edits::{Edit, Fixity, Previewer};
-use paxos_session::part;
+use paxos_session::part::{self, Part};
 use paxos_session::views::scale::TimeScale;
 use paxos_session::why::Chain;
 use preview::{Preview, Prospect};
@@ -296,7 +296,7 @@ fn scrolled_words(props: &FlowProps, layout: &Layout, viewport: &Viewport) -> Fi
 /// Ghosts are painted by the chains' part of the program, which may still be on its way.
 fn previewed_ghost(props: &FlowProps, layout: &Layout, prospect: Prospect) -> Option<Html> {
     let Prospect::Known(_, Some(ghost)) = prospect else { return None };
-    let can_paint = props.inquiry.is_some() && loader::loaded().contains(PartSet::named(["panels"]));
+    let can_paint = props.inquiry.is_some() && loader::loaded().has(Part::Panels);
     can_paint.then(|| render_shapes(&part::panels(|| layout.ghost(&ghost, Tense::Future))))
 }
 

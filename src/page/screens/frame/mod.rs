@@ -31,6 +31,7 @@ use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::guide::GuideWords;
 use paxos_presentation::i18n::shell::ShellLabels;
+use paxos_session::part::Part;
 use paxos_session::views::figure::Subject;
 use paxos_session::{Session, part};
 use yew::prelude::*;
@@ -53,7 +54,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let view = Some(*chosen).filter(|view| view.exists_in(page.shown.view.protocol)).unwrap_or_default();
     let view = if has_chain { FrameView::Diagram } else { view };
     let has_panels = use_panels(&page, view == FrameView::Why || page.workbench.inquiry.consequence().is_some());
-    let has_flow = use_part("flow", view == FrameView::Diagram);
+    let has_flow = use_part(Part::Flow, view == FrameView::Diagram);
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
     let diagram = (view == FrameView::Diagram && has_flow).then(|| flow(&regions, &page));
     let is_as_on_poster = view == embed.show && matches!(view, FrameView::Stage | FrameView::Diagram);

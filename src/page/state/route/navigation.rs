@@ -12,7 +12,6 @@
 use super::writing::open_unless_stuck;
 use super::{CourseScreen, Route, Screen};
 use crate::page::state::embed::Stretch;
-use crate::page::state::parts::PartSet;
 use crate::page::state::run::{OpenRun, RefreshCause};
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::storage::runs::SavedRun;
@@ -21,6 +20,7 @@ use crate::page::state::storage::tab::{TabEntry, TabRun};
 use crate::page::state::storage::{Startup, StoreRequest, Visit};
 use crate::page::state::{AppState, Conditions, LinkProblem, PageEffect, PageState, live};
 use paxos_engine::specs::ProtocolName;
+use paxos_session::part::Part;
 use paxos_session::scenario::{Scenario, first_scenario};
 use paxos_session::{Session, part};
 use std::rc::Rc;
@@ -37,7 +37,7 @@ impl AppState {
         let stand_in =
             screen.in_course().and_then(CourseScreen::scenario).or(expected).map(|it| Scenario::new(it.settings));
         let run = OpenRun::new(session.unwrap_or_else(|| Session::new(stand_in.unwrap_or_else(first_scenario))));
-        let has_gallery = !is_embedded && conditions.loaded.contains(PartSet::named(["gallery"]));
+        let has_gallery = !is_embedded && conditions.loaded.has(Part::Gallery);
         let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), has_gallery)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
         (page.pause_at_captions, page.workbench.panels) = (pause_at_captions, panels);

@@ -36,30 +36,30 @@ fn play(mut tab: Tab) {
 #[test]
 fn an_address_loads_only_what_it_shows() {
     assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
-    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "comparison zab raft");
-    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "page gallery raft");
-    assert_eq!(parts(&frame("#raft-election")), "gallery raft");
-    assert_eq!(parts(&frame("#raft-elektion")), "gallery synod");
-    assert_eq!(parts(&Tab::open("#raft-election")), "page gallery raft");
-    assert_eq!(parts(&Tab::open("#p1.broken")), "page gallery synod");
-    assert_eq!(parts(&Tab::open("#course/two-answers")), "page comparison questions course synod");
-    assert_eq!(parts(&Tab::open("#course/puzzle-figure-8")), "flow panels page questions course puzzles synod raft");
-    assert_eq!(parts(&Tab::open("#course/search/lock")), "page gallery questions course contents synod");
-    assert_eq!(parts(&Tab::open("#course/level-01-majority")), "page gallery questions course editor runtime script");
+    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft comparison");
+    assert_eq!(parts(&Tab::open(&fragment(RAFT))), "raft page gallery");
+    assert_eq!(parts(&frame("#raft-election")), "raft gallery");
+    assert_eq!(parts(&frame("#raft-elektion")), "synod gallery");
+    assert_eq!(parts(&Tab::open("#raft-election")), "raft page gallery");
+    assert_eq!(parts(&Tab::open("#p1.broken")), "synod page gallery");
+    assert_eq!(parts(&Tab::open("#course/two-answers")), "synod page comparison questions course");
+    assert_eq!(parts(&Tab::open("#course/puzzle-figure-8")), "synod raft flow panels page questions course puzzles");
+    assert_eq!(parts(&Tab::open("#course/search/lock")), "synod page gallery questions course contents");
+    assert_eq!(parts(&Tab::open("#course/level-01-majority")), "script page gallery questions course editor runtime");
 }
 
 #[test]
 fn a_frame_follows_a_short_address_once_the_gallery_has_arrived() {
     let mut tab = frame(&fragment(RAFT));
     tab.go("#zab-election");
-    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("gallery zab raft", "zab"));
+    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("zab raft gallery", "zab"));
 }
 
 #[test]
 fn check_in_a_frame_loads_no_other_protocol() {
     let mut tab = frame(&fragment(RAFT));
     tab.send(PageAction::Dialog(Some(Dialog::Check)));
-    assert_eq!(parts(&tab), "panels check raft");
+    assert_eq!(parts(&tab), "raft panels check");
 }
 
 #[test]

@@ -217,7 +217,7 @@ impl Tab {
 
 /// Makes the gates to all other parts panic.
 fn with_only<R>(parts: PartSet, act: impl FnOnce() -> R) -> R {
-    paxos_session::part::MISSING.set(PartSet::ALL.without(parts).names());
+    paxos_session::part::MISSING.set(PartSet::ALL.without(parts).parts().collect());
     let result = act();
     paxos_session::part::MISSING.take();
     result
