@@ -83,8 +83,8 @@
 //! 3. The [`Timeline`](engine::sim::Timeline) advances to that line. `sim/execute.rs` finds the message and calls
 //!    `lose` in `sim/simulation.rs`, which applies `Action::Drop` to the world and tells no node. On a connection it
 //!    applies `Action::Break`, and both ends notice later.
-//! 4. `session/views/build_view.rs` turns the event into an [`EventView`](session::EventView), and the page renders it
-//!    with the new [`View`](session::View). `explain` supplies the sentence, and `drawing` places the cross.
+//! 4. `session/history/build_view.rs` turns the event into an [`EventView`](session::EventView), and the page renders
+//!    it with the new [`View`](session::View). `explain` supplies the sentence, and `drawing` places the cross.
 //!
 //! In the flow, a drop is an edit of the whole run, which keeps the later lines. In *Just play*, a drop on the stage
 //! takes this path too if later commands exist.

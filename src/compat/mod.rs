@@ -360,8 +360,8 @@ pub mod scenario_link {
     pub use paxos_session::scenario::link::RunLink as Link;
 }
 pub mod session {
-    pub use paxos_session::views::data::zookeeper::{RecipeView as RunsView, ZooKeeperClientView as ProgramView};
-    pub use paxos_session::views::data::{DeliveryObstacle as Obstacle, EventKind as Happening};
+    pub use paxos_session::data::zookeeper::{RecipeView as RunsView, ZooKeeperClientView as ProgramView};
+    pub use paxos_session::data::{DeliveryObstacle as Obstacle, EventKind as Happening};
     pub use paxos_session::{
         DifferenceKind as Differing, NotableEvent as Noted, OpenedLink as Opened, RunDifference as Difference,
         RunHistory as History, SessionCheck as Check,

@@ -22,6 +22,17 @@ const LAYERS: &[&[&str]] = &[
     &["session/running.rs"],
     &["session/scenario"],
     &["session/chaos"],
+    &["session/session/slice.rs", "session/session/disposal.rs", "session/session/memo.rs"],
+    &["session/session/data"],
+    &["session/session/history"],
+    &["session/session/branches"],
+    &["session/session/comparison"],
+    &["session/session/expectations"],
+    &["session/session/views"],
+    &["session/session/edits"],
+    &["session/session/why"],
+    &["session/session/record.rs", "session/session/probe.rs"],
+    &["session/session/checking"],
     &["session/session"],
     &["session/drill"],
     &["presentation/i18n"],
@@ -47,7 +58,7 @@ const REGISTRIES: [&str; 5] = [
     "protocols/lib.rs",
     "session/part.rs",
     "session/running.rs",
-    "session/session/views/data/reason.rs",
+    "session/session/data/reason.rs",
 ];
 
 /// The shared files that may name a protocol, in addition to the registries. Remove entries; never add one.
@@ -55,7 +66,7 @@ const REGISTRIES: [&str; 5] = [
 /// Text shown to users may mention any protocol.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
     // Public fields and variants in these files were released with protocol-specific types.
-    ("session/session/views/data/mod.rs", &["synod", "zab", "zookeeper"]),
+    ("session/session/data/mod.rs", &["synod", "zab", "zookeeper"]),
     ("session/scenario/ast.rs", &["synod", "zab"]),
     ("protocols/zab/reason.rs", &["zookeeper"]),
     // ZooKeeper runs on Zab.
@@ -221,7 +232,11 @@ fn layer_violations(sources: &[Source]) -> BTreeSet<String> {
             }
             continue;
         };
-        let imports = source.paths.iter().filter_map(|path| defining_file(sources, path));
+        // An exported macro's path does not tell its file.
+        let paths = source.paths.iter().filter(|path| path[..] != ["session", "with_running"]);
+        // Every module of the session adds methods to `Session`.
+        let is_own_type = |file| file == "session/session/mod.rs" && source.file.starts_with("session/session/");
+        let imports = paths.filter_map(|path| defining_file(sources, path)).filter(|file| !is_own_type(*file));
         let upward = imports.filter(|file| layer(file).is_some_and(|other| other.1 != folder && other.0 >= rank));
         problems.extend(upward.map(|file| format!("{} imports {file}", source.file)));
     }
@@ -380,6 +395,9 @@ fn the_layers_find_a_violation() {
         ("root/stray.rs", ""),
         ("session/lib.rs", "pub use session::*;"),
         ("session/scenario/mod.rs", "use crate::View;"),
+        ("session/session/mod.rs", ""),
+        ("session/session/edits/mod.rs", "use super::Session; use super::why::Chain;"),
+        ("session/session/why/mod.rs", "use super::edits::Change;"),
     ];
     assert_eq!(
         Vec::from_iter(layer_violations(&sources.map(|(file, text)| Source::parse(file, text)))),
@@ -387,6 +405,7 @@ fn the_layers_find_a_violation() {
             "root/page/state/mod.rs imports root/page/effects/mod.rs",
             "root/stray.rs is in no layer",
             "session/scenario/mod.rs imports session/lib.rs",
+            "session/session/edits/mod.rs imports session/session/why/mod.rs",
         ]
     );
 }

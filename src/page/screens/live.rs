@@ -14,7 +14,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::navigation::LiveWords;
 use paxos_session::Session;
-use paxos_session::views::value_colors::Hue;
+use paxos_session::history::value_colors::Hue;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 /// `inquiry` takes the place of the row's own sentence.

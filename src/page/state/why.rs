@@ -4,9 +4,10 @@ use super::model::Shared;
 use super::{AppState, MAX_SHORT_RUN_EVENTS, PageEffect, Work};
 use paxos_session::Slice;
 use paxos_session::edits::Consequence;
+use paxos_session::edits::Ghost;
 use paxos_session::views::figure::Subject;
 use paxos_session::views::outline::Outline;
-use paxos_session::why::{Chain, Chains, Fact, Ghost, Step, Turn};
+use paxos_session::why::{Chain, Chains, Fact, Step, Turn};
 
 #[derive(Clone, PartialEq)]
 pub enum Question {

@@ -3,8 +3,8 @@
 use super::glossary::{GlossaryMarker, without_terms};
 use super::values::{colored, colored_quotes};
 use paxos_presentation::i18n::Lang;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::scenario::{Inline, inlines};
-use paxos_session::views::value_colors::ValueColors;
 use yew::{Html, html};
 
 /// Also marks the glossary's terms.

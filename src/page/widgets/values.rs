@@ -2,7 +2,7 @@
 
 use paxos_engine::node::Value;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use yew::{Html, classes, html};
 
 fn class_of(text: &str, colors: &ValueColors) -> Option<[&'static str; 2]> {

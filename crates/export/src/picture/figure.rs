@@ -6,7 +6,7 @@ use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_color};
 use paxos_presentation::drawing::palette::{DARK, LIGHT, OWNER_COLORS, Palette};
 use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
-use paxos_session::views::value_colors::{FAMILIES, Hue, SHADES};
+use paxos_session::history::value_colors::{FAMILIES, Hue, SHADES};
 
 fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
     pen.color_of(value).filter(|_| paint == Paint::Value).unwrap_or_else(|| paint_color(paint, pen.palette, pen.dark))

@@ -9,7 +9,7 @@ use paxos_presentation::drawing::palette::{DARK, LIGHT, Palette, client_color_in
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_session::Session;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 
 /// An SVG writer with a palette and a language.
 pub struct Pen {

@@ -2,7 +2,7 @@
 
 use paxos_engine::node::{Data, Value};
 use paxos_protocols::log::LogEntry;
-use paxos_session::views::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
+use paxos_session::history::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
 use paxos_session::{EntryView, EventView, MessageContent, WrittenView};
 
 /// The shades of each family. The style sheet has the first as `--hue-N`, and mixes the others from it and the ink.

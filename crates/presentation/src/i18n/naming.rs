@@ -16,7 +16,7 @@ use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
 use paxos_protocols::log::LogEntry;
 use paxos_protocols::with_protocol;
-use paxos_session::views::viewable::script::entry::decision_name;
+use paxos_session::history::viewable::script::entry::decision_name;
 use paxos_session::{MessageContent, MessageView, TraceView, part};
 use std::fmt::Display;
 

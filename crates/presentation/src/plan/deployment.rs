@@ -9,8 +9,8 @@ use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Site};
 use paxos_engine::world::{NetworkKind, World};
 use paxos_protocols::with_protocol;
 use paxos_session::drill::Cluster;
+use paxos_session::history::viewable::Viewable;
 use paxos_session::scenario::{Scenario, ScenarioProtocol, Settings, Statement};
-use paxos_session::views::viewable::Viewable;
 use std::rc::Rc;
 
 pub const MAX_SITES: usize = 5;

@@ -1,7 +1,7 @@
 //! Hides the protocol type of a simulation, so that the drills are compiled once for all protocols.
 
+use crate::history::viewable::{ClientNews, Viewable};
 use crate::scenario::Settings;
-use crate::views::viewable::{ClientNews, Viewable};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Advance, Command, Moment, ScriptEntry, SimEventKind, Simulation};
 use paxos_protocols::with_protocol;

@@ -1,8 +1,8 @@
 //! A run whose clients write when they are told to. It records its commands as it goes, so that a link can replay it.
 
 use super::any_simulation::{AnySimulation, Happening, new_simulation};
+use crate::history::viewable::ClientNews;
 use crate::scenario::Settings;
-use crate::views::viewable::ClientNews;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment, ScriptAction, ScriptEntry};
 

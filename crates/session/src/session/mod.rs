@@ -29,26 +29,33 @@
 //!
 //! # Modules
 //!
-//! - `branches` owns the branches, the cursor and undo. `record` converts a run to and from texts and links.
-//! - `edits` changes a run anywhere, and previews such a change. `slice` and `disposal` keep a long run from
-//!   blocking the page.
-//! - `history` simulates one branch under any protocol, and indexes its events.
-//! - `views` turns states and events into plain data, and `comparison` drives the comparison run.
-//! - `why` derives the chain of steps that each outcome rests on.
-//! - `diagnosis` finds the step at which a user's code went wrong.
-//! - `expectations` judges the `expect` lines, and `exercises` the `ask` lines. `puzzles` has the exercises whose moves
-//!   are edits.
-//! - `checking` starts searches and random runs, and says what they leave out.
+//! A module imports only those of earlier rows, and of its own. Any of them may add methods to [`Session`].
+//!
+//! | module | contents |
+//! | --- | --- |
+//! | `slice`, `disposal`, `memo` | keep a long run from blocking the page |
+//! | `data` | the plain-data views of states and events |
+//! | `history` | simulates a branch under any protocol, indexes its events, and diagnoses users' code |
+//! | `branches` | owns the branches, the cursor and undo |
+//! | `comparison` | drives the comparison run |
+//! | `expectations` | judges the `expect` lines |
+//! | `views` | the view at the cursor, the outline and the transcript |
+//! | `edits` | changes a run anywhere, and previews such a change |
+//! | `why` | derives the chain of steps that each outcome rests on |
+//! | `record`, `probe` | convert a run to and from texts and links; try a step on a copy |
+//! | `checking` | starts searches and random runs, and says what they leave out |
+//! | `exercises`, `puzzles` | judge the `ask` lines; a puzzle's moves are edits |
 
 mod branches;
 pub(crate) mod checking;
 mod comparison;
-mod diagnosis;
+pub mod data;
 pub mod disposal;
 pub mod edits;
 pub mod exercises;
 mod expectations;
 pub mod history;
+mod memo;
 pub mod probe;
 pub mod puzzles;
 mod record;
@@ -67,6 +74,8 @@ pub use checking::omission::Omission;
 pub use checking::shortfall::Shortfall;
 pub use checking::testing::{Stall, TestEvidence};
 pub use comparison::{DifferenceKind, ElectedLeader, RunDifference};
+pub use data::sampling::Sample;
+pub use data::*;
 pub use exercises::exercise::{ExerciseView, GoalTiming, GoalView};
 pub use exercises::goal::{GoalOptions, GoalRefusal, GoalScope, GoalSearch, GoalSolution, GoalVerdict};
 pub use exercises::question::{AnswerView, QuestionView};
@@ -77,8 +86,6 @@ pub use history::index::{NotableEvent, RunHistory};
 pub use paxos_engine::sim::digest_text;
 pub use record::{LinkOptions, OpenedLink};
 pub use slice::{SLICE_EVENTS, Slice};
-pub use views::data::*;
-pub use views::sampling::Sample;
 
 use crate::scenario::{Bilingual, ComparisonMode, MAX_TICK, Scenario};
 use branches::branch::Branch;

@@ -8,8 +8,8 @@ use paxos_presentation::i18n::code::CodeWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::{command_name, shortened};
 use paxos_presentation::i18n::timeline::TimelineWords;
+use paxos_session::history::value_colors::{Hue, ValueColors};
 use paxos_session::views::outline::{Mark, MarkKind, Outline};
-use paxos_session::views::value_colors::{Hue, ValueColors};
 
 /// The minimum distance between two bubbles, and between two symbols, in pixels.
 const BUBBLE_PITCH: f64 = 20.0;

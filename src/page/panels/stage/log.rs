@@ -16,7 +16,7 @@ use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::why::WhyWords;
 use paxos_presentation::i18n::words::log::{LogWords, entry_text};
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{CellView, ClientView, EntryView, NodeView, SlotView, View, with_running};
 use std::ops::Range;
 use web_sys::Element;

@@ -13,8 +13,8 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::practice::PracticeWords;
 use paxos_session::Session;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::scenario::Scenario;
-use paxos_session::views::value_colors::ValueColors;
 use yew::prelude::*;
 
 const HEADING: &str = "page-title";

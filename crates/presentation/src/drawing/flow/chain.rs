@@ -15,7 +15,8 @@ use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::node_list;
 use paxos_engine::sim::LossCause;
-use paxos_session::why::{Chain, Fact, Ghost, Link, Mishap};
+use paxos_session::edits::Ghost;
+use paxos_session::why::{Chain, Fact, Link, Mishap};
 
 const NUMBER_RADIUS: f64 = 10.0;
 

@@ -14,7 +14,7 @@ use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
 use paxos_session::history::commands::RunCommand;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{EventKind, EventView, RunHistory, View};
 use std::ops::Range;
 use std::rc::Rc;

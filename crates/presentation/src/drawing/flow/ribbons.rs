@@ -12,7 +12,7 @@ use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
 use paxos_engine::node::{Data, Value};
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{EventKind, EventView, NodeView, RunHistory, WrittenView, with_running};
 use std::ops::Range;
 use std::rc::Rc;

@@ -17,7 +17,7 @@ use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
 use paxos_engine::node::NodeId;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{RunHistory, View, with_running};
 
 /// What there is to annotate. This rarely changes between events, so the page can reuse a placement.

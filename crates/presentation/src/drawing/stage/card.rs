@@ -12,7 +12,7 @@ use crate::i18n::Lang;
 use crate::i18n::naming::shortened;
 use crate::i18n::stage::RoleWords;
 use paxos_engine::node::Data;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 
 /// The width of the column for the signs of memory and disk.
 const SIGN_WIDTH: f64 = 14.0;

@@ -13,7 +13,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, shortened};
 use paxos_engine::node::{Ballot, NodeId, Slot, Value, Vote};
 use paxos_protocols::log::LogEntry;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 
 /// The stage shows at most this many ladders, those of the highest ballots.
 pub(crate) const MAX_LADDERS: usize = 2;

@@ -18,7 +18,7 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
 use paxos_engine::node::NodeId;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::views::waiting::Wait;
 use paxos_session::{NodeView, RunHistory, TimerView, View, with_running};
 

@@ -15,7 +15,7 @@ use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
 use paxos_engine::node::Slot;
 use paxos_engine::specs::ProtocolName;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{CellView, EntryView, LogView, NodeView, RunHistory};
 use std::borrow::Cow;
 use std::ops::Range;

@@ -12,7 +12,7 @@ use crate::i18n::words::script::ScriptWords;
 use paxos_engine::node::{ClientStep, Data, InternedText, Slot, Variant, Vote};
 use paxos_protocols::script::client::number_in;
 use paxos_protocols::script::{Call, Deed, Handler, Reason, ScriptNode};
-use paxos_session::views::viewable::script::entry::last_commands;
+use paxos_session::history::viewable::script::entry::last_commands;
 use paxos_session::{ClientView, EventKind, EventView, NodeView, ReasonView, TraceView};
 use std::collections::BTreeMap;
 

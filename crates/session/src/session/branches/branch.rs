@@ -5,8 +5,9 @@ use super::sightings::Sighting;
 use crate::scenario::{Assertion, Expectation, ScriptLine, Settings, Statement};
 use crate::session::digest_of;
 use crate::session::history::any_timeline::{self, Advanced, AnyState, AnyTimeline};
+use crate::session::history::build_view;
 use crate::session::history::index::{EventIndex, RunHistory};
-use crate::session::views::build_view;
+use crate::session::memo::Memo;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, Moment, Reached, RunLength, ScriptAction, ScriptEntry};
 use std::cell::Cell;
@@ -34,8 +35,8 @@ pub(crate) struct Branch {
     pub event_index: EventIndex,
     /// The digest of the latest simulated state, cached because hashing a long log is slow.
     digest: Cell<Option<u64>>,
-    /// The cached result of [`Session::outline`](crate::session::Session::outline).
-    pub outline: std::cell::RefCell<Option<Rc<crate::session::views::outline::Outline>>>,
+    /// What has been worked out about the lines, such as their outline. Any change of them clears it.
+    pub memo: Memo,
     /// For each evaluated expectation, its line index and whether it held.
     pub verdicts: Vec<(usize, bool)>,
     /// The line index and end moment of the `run until` whose goal was met most recently.
@@ -76,7 +77,7 @@ impl Branch {
             timeline,
             event_index: EventIndex::new(settings.hidden()),
             digest: Cell::default(),
-            outline: Default::default(),
+            memo: Memo::default(),
             verdicts: Vec::new(),
             goal_met: None,
             revisions: Vec::new(),
@@ -94,7 +95,7 @@ impl Branch {
     /// command list.
     pub fn rewrite(&mut self, position: usize, moment: Moment, same: usize, lines: Vec<BranchLine>) {
         self.digest.take();
-        self.outline.take();
+        self.memo.clear();
         self.timeline.rewrite(position, moment, same, entries(&lines), &mut self.event_index);
         self.lines = lines;
         self.goal_met = None;

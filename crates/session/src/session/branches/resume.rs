@@ -10,7 +10,7 @@ impl Branch {
     pub fn scratch_copy(&self) -> Self {
         let mut copy = self.clone();
         // Otherwise each outline would keep all earlier ones alive.
-        copy.outline.take();
+        copy.memo.clear();
         copy.revisions.clear();
         copy
     }

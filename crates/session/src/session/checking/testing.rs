@@ -2,7 +2,7 @@
 
 use crate::chaos::TestFailure;
 use crate::scenario::{Expectation, Scenario, Statement};
-use crate::session::views::viewable::Viewable;
+use crate::session::history::viewable::Viewable;
 use crate::session::{EventKind, ExpectationView, Session, TracedStep, View};
 use crate::with_running;
 use paxos_engine::node::{CodeTask, NodeId, Value};

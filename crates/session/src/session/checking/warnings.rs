@@ -2,7 +2,7 @@
 
 use crate::scenario::Scenario;
 use crate::session::Session;
-use crate::session::views::viewable::Viewable;
+use crate::session::history::viewable::Viewable;
 use paxos_engine::node::ContractError;
 use paxos_protocols::with_protocol;
 use std::ops::Range;

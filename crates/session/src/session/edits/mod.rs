@@ -8,7 +8,7 @@ mod lines;
 mod summary;
 mod trial;
 
-pub use summary::{Change, Consequence, RunSummary};
+pub use summary::{Change, Consequence, Ghost, RunSummary};
 pub use trial::Trial;
 
 use super::views::look_ahead::LookAhead;
@@ -115,7 +115,7 @@ impl Session {
         let outline = self.outline();
         let base = outline.played().filter(|_| self.fixity().is_none())?;
         let new = || Previewer { baseline: Rc::new(Baseline::new(self, base, outline.end)), last: RefCell::default() };
-        Some(Rc::clone(outline.played.previewer.get_or_init(|| Rc::new(new()))))
+        Some(outline.played.memo.get_or_set(new))
     }
 
     /// Returns the trial that [`Session::edit`] is going to use.
@@ -158,7 +158,7 @@ impl Session {
         debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
         let sight = LookAhead::new(self, self.tree.frontier().tick);
         let outline = Outline::new(self.branch(), Some(ahead), &self.scenario.settings, sight);
-        self.branch().outline.replace(Some(Rc::new(outline)));
+        self.branch().memo.set(outline);
         Ok(())
     }
 

@@ -50,6 +50,16 @@ pub struct Consequence {
     pub is_luck: bool,
 }
 
+/// An outcome that the run had before an edit, or would have after one.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Ghost {
+    pub tick: u64,
+    /// The value that was chosen. A leader has none.
+    pub value: Option<Value>,
+    /// The servers that had the value, or the leader.
+    pub nodes: Vec<NodeId>,
+}
+
 impl Consequence {
     /// Whether the edit itself changes more than the timing.
     pub fn is_caused(&self) -> bool {

@@ -1,10 +1,10 @@
 //! Plays an edit in slices, compares the result with the run as it is, and tells luck from a cause.
 
 use super::Edit;
+use super::summary::Ghost;
 use super::summary::{Change, Consequence, RunSummary, operation};
 use crate::scenario::MAX_TICK;
 use crate::session::branches::branch::{Branch, BranchLine};
-use crate::session::why::Ghost;
 use crate::session::{RunHistory, Session, Slice};
 use paxos_engine::sim::{Command, CommandError, DrawLog, KEYFRAME_EVENTS, Moment};
 use std::cell::{Cell, OnceCell, RefCell};

@@ -2,7 +2,7 @@
 
 use crate::scenario::{Ask, AskKind, Expectation, Statement};
 use crate::session::branches::branch::Branch;
-use crate::session::views::build_view;
+use crate::session::history::build_view;
 use crate::session::{Session, Words};
 use paxos_engine::sim::{Command, Moment, RunLength};
 

@@ -10,7 +10,7 @@ pub(super) mod retry;
 pub(super) mod review;
 pub(super) mod rules;
 
-use super::views::build_view;
+use super::history::build_view;
 use super::{
     CheckFrom, ExerciseView, GoalOptions, GoalRefusal, GoalSearch, LinkOptions, QuestionView, Review, Session, Words,
 };

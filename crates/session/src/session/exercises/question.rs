@@ -2,7 +2,7 @@
 
 use crate::scenario::{Answer, AnswerTarget, Bilingual, Expectation, QuestionLines, ScriptLine, Statement};
 use crate::session::branches::branch::Branch;
-use crate::session::views::build_view;
+use crate::session::history::build_view;
 use crate::session::{MAX_TASK_EVENTS, Session, Words};
 use paxos_engine::node::Variant;
 use paxos_engine::sim::{Moment, RunLength};

@@ -1,7 +1,7 @@
 //! The actual values behind a failed expectation, expressed as expectations that would have held.
 
 use crate::scenario::{Assertion, Expectation, Quantifier, SlotContent};
-use crate::session::views::viewable::Viewable;
+use crate::session::history::viewable::Viewable;
 use crate::session::{NodeView, RoleView, ServerView, Session, View};
 use crate::with_running;
 use paxos_engine::node::{Ballot, NodeId, Value};

@@ -7,9 +7,9 @@ use super::property_tracker::{PropertyTracker, broken};
 use super::reports::ElectionNotes;
 use crate::scenario::{Expectation, Settings};
 use crate::session::disposal::discard;
-use crate::session::views::build_view;
-use crate::session::views::value_colors::ValueColors;
-use crate::session::views::viewable::Viewable;
+use crate::session::history::build_view;
+use crate::session::history::value_colors::ValueColors;
+use crate::session::history::viewable::Viewable;
 use crate::session::{
     ChosenView, EventView, LogView, MessageView, NetworkView, NodeView, PropertyView, QuorumView, TraceHold, TraceView,
 };

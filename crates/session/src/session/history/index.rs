@@ -10,7 +10,7 @@ use super::lost::LostCommand;
 use super::reports::ElectionNotes;
 use super::responses::ResponseIndex;
 use crate::scenario::Hidden;
-use crate::session::views::value_colors::ValueColors;
+use crate::session::history::value_colors::ValueColors;
 use crate::session::{EventKind, EventView, Slice, TraceEnd, TraceHold, TraceView, Words};
 use paxos_engine::node::{Map, NodeId, Slot, Value, Vote};
 use paxos_engine::sim::{KEYFRAME_EVENTS, LossCause, MessageName, Moment, Site};

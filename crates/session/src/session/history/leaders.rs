@@ -1,7 +1,7 @@
 //! Records each time that a server starts to lead, so that two protocols' elections can be compared.
 
 use crate::scenario::Expectation;
-use crate::session::views::viewable::Viewable;
+use crate::session::history::viewable::Viewable;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Event;
 use paxos_engine::world::World;

@@ -2,7 +2,7 @@
 //!
 //! When two protocols are compared, such a loss can reveal a difference long before another command fills the slot.
 
-use crate::session::views::viewable::Viewable;
+use crate::session::history::viewable::Viewable;
 use paxos_engine::node::{Effect, Map, NodeId, Protocol, Slot, Value};
 use paxos_engine::sim::{Event, SimEventKind, Simulation};
 use paxos_engine::world::World;

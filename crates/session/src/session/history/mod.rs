@@ -1,8 +1,10 @@
-//! What has happened in a branch.
+//! What has happened in a branch. `build_view` turns it into plain data, through each protocol's `viewable` trait.
 
 pub(super) mod any_timeline;
 mod blocks;
+pub(super) mod build_view;
 pub mod commands;
+mod diagnosis;
 pub(super) mod index;
 pub(super) mod leaders;
 pub(crate) mod lost;
@@ -11,3 +13,5 @@ pub(super) mod pings;
 mod property_tracker;
 pub mod reports;
 mod responses;
+pub mod value_colors;
+pub mod viewable;

@@ -1,7 +1,7 @@
 //! Tracks chosen values and property violations incrementally, by checking only the slots that each event touches.
 
 use crate::session::EventView;
-use crate::session::views::viewable::Viewable;
+use crate::session::history::viewable::Viewable;
 use paxos_engine::node::{Map, Protocol, Set, Slot, Vote};
 use paxos_engine::sim::{Event, Simulation};
 use paxos_engine::world::{Chosen, Ledger, Property, Violation, World, slots_touched};

@@ -1,7 +1,6 @@
 //! What a figure shows of a run: the stretch between its `moment` and `end`, without what the author hides.
 
 use crate::scenario::{Hidden, Problem, parse_moment};
-use crate::session::why::Chains;
 use crate::session::{RunHistory, Session, View};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Moment;
@@ -47,21 +46,6 @@ impl Session {
         let node = texts.nth(reached.len() - 1)?.caption_why()?;
         let is_changed = view.caption.as_ref().is_some_and(|caption| caption.run_changed);
         (!is_changed && !history.has_moved_on(moment.tick, view.position)).then_some(Subject { position, node })
-    }
-
-    /// Returns the lines of the captions so far that say `why` where no chain exists.
-    #[doc(hidden)]
-    pub fn unexplained_captions(&self) -> Vec<u32> {
-        let history = self.history();
-        let texts = self.branch().lines.iter().map(|line| &line.item).filter(|item| item.what.caption().is_some());
-        let subjects: Vec<_> = (texts.zip(history.captions()))
-            .filter_map(|(item, &(position, ..))| {
-                Some((item.line, Subject { position, node: item.what.caption_why()? }))
-            })
-            .collect();
-        let Some((_, last)) = subjects.last() else { return Vec::new() };
-        let chains = Chains::new(history, last.position);
-        subjects.iter().filter(|(_, subject)| chains.step_of(*subject).is_none()).map(|(line, _)| *line).collect()
     }
 
     /// Reads a figure's `moment` or `end`. The run must have been played that far.

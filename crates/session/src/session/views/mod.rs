@@ -1,21 +1,16 @@
-//! What a run shows. `data` defines the views, and `build_view` fills them through each protocol's `viewable` trait.
+//! What a run shows: its state at the cursor, its outline and its transcript.
 
 mod activity;
 pub mod breach;
-pub(super) mod build_view;
-pub mod data;
 pub mod figure;
 pub mod landmarks;
 pub(super) mod look_ahead;
 pub mod narration;
 pub mod outline;
 mod queries;
-pub(super) mod sampling;
 pub mod scale;
 pub mod story;
 mod transcript;
-pub mod value_colors;
-pub mod viewable;
 pub mod waiting;
 pub mod zookeeper_operations;
 

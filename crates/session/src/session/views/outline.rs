@@ -8,13 +8,11 @@ use super::narration::{NarratedText, TextKind};
 use super::scale::TimeScale;
 use crate::scenario::Settings;
 use crate::session::branches::branch::Branch;
-use crate::session::edits::Previewer;
-use crate::session::why::Notes;
+use crate::session::memo::Memo;
 use crate::session::{RunHistory, TracedStep};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, Moment};
 use paxos_engine::world::Property;
-use std::cell::{OnceCell, RefCell};
 use std::fmt;
 use std::rc::Rc;
 
@@ -45,8 +43,7 @@ pub struct Outline {
 #[derive(Clone, Default)]
 pub(in crate::session) struct Played {
     branch: Option<Rc<Branch>>,
-    pub previewer: OnceCell<Rc<Previewer>>,
-    pub notes: Rc<RefCell<Notes>>,
+    pub memo: Rc<Memo>,
 }
 
 /// The marks already tell two outlines apart.

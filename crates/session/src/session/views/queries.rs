@@ -17,19 +17,21 @@ impl Session {
     /// its end.
     #[doc(hidden)]
     pub fn outline(&self) -> Rc<Outline> {
-        let (branch, settings, now) = (self.branch(), &self.scenario.settings, self.tree.frontier().tick);
-        let mut cached = branch.outline.borrow().clone().filter(|outline| outline.end >= now);
-        let outline =
-            cached.get_or_insert_with(|| Rc::new(Outline::new(branch, None, settings, LookAhead::new(self, now))));
-        branch.outline.replace(Some(Rc::clone(outline)));
-        Rc::clone(outline)
+        let branch = self.branch();
+        let now = self.tree.frontier().tick;
+        match branch.memo.get::<Outline>() {
+            Some(outline) if outline.end >= now => outline,
+            _ => branch.memo.set(Outline::new(branch, None, &self.scenario.settings, LookAhead::new(self, now))),
+        }
     }
 
     /// A draft does not end at its last line, because its author needs to see what happens next.
     #[doc(hidden)]
     pub fn set_draft(&mut self, is_draft: bool) {
         self.is_draft = is_draft;
-        self.tree.branches().iter().for_each(|branch| drop(branch.outline.take()));
+        for branch in self.tree.branches() {
+            branch.memo.clear();
+        }
     }
 
     #[doc(hidden)]

@@ -2,9 +2,9 @@
 //! that any change in behaviour shows up as a diff.
 
 use super::Explainer;
-use super::viewable::Viewable;
 use crate::scenario::format_command;
 use crate::session::history::pings::is_ping;
+use crate::session::history::viewable::Viewable;
 use crate::session::{
     EventKind, EventView, ExpectationView, MessageContent, RunHistory, Session, WrittenView, digest_text,
 };

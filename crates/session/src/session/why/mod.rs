@@ -21,14 +21,15 @@ mod turn;
 
 pub use cut::MAX_CHAIN_STEPS;
 pub use fact::{Entry, Fact, Mishap, Objection, Step};
-pub(super) use record::Notes;
-pub use turn::{Ghost, Turn};
+pub use turn::Turn;
 
 use super::views::figure::Subject;
 use crate::session::views::outline::Outline;
-use crate::session::{RunHistory, Slice};
+use crate::session::{RunHistory, Session, Slice};
 use paxos_engine::node::Kind;
-use record::Record;
+use record::{Notes, Record};
+use std::cell::RefCell;
+use std::rc::Rc;
 
 /// Chains cover this many events from the start of a run.
 pub const MAX_EXPLAINED_EVENTS: usize = 150_000;
@@ -61,17 +62,38 @@ impl Outline {
     /// Passes the outline's chains to `read`. Returns `None` if the slice ends first, or the outline has no history.
     /// The next call goes on where this one has stopped.
     pub fn read_chains<R>(&self, slice: &mut Slice, read: impl FnOnce(&Chains<'_>) -> R) -> Option<R> {
-        let mut chains = Chains { record: Record::resume(self.history()?, self.played.notes.take()) };
+        let mut chains = Chains { record: Record::resume(self.history()?, self.notes().take()) };
         let result = chains.record.read_to(self.event_count(), slice).then(|| read(&chains));
-        self.played.notes.replace(chains.record.into_notes());
+        self.notes().replace(chains.record.into_notes());
         result
     }
 
     /// Spares [`Self::read_chains`] the first `same` events, which this outline has in common with an `old` one.
     pub fn adopt_chains(&self, old: &Self, same: usize) {
         if let Some(history) = self.history() {
-            self.played.notes.borrow_mut().adopt(&old.played.notes.borrow(), history, same.min(self.event_count()));
+            self.notes().borrow_mut().adopt(&old.notes().borrow(), history, same.min(self.event_count()));
         }
+    }
+
+    fn notes(&self) -> Rc<RefCell<Notes>> {
+        self.played.memo.get_or_set(RefCell::default)
+    }
+}
+
+impl Session {
+    /// Returns the lines of the captions so far that say `why` where no chain exists.
+    #[doc(hidden)]
+    pub fn unexplained_captions(&self) -> Vec<u32> {
+        let history = self.history();
+        let texts = self.branch().lines.iter().map(|line| &line.item).filter(|item| item.what.caption().is_some());
+        let subjects: Vec<_> = (texts.zip(history.captions()))
+            .filter_map(|(item, &(position, ..))| {
+                Some((item.line, Subject { position, node: item.what.caption_why()? }))
+            })
+            .collect();
+        let Some((_, last)) = subjects.last() else { return Vec::new() };
+        let chains = Chains::new(history, last.position);
+        subjects.iter().filter(|(_, subject)| chains.step_of(*subject).is_none()).map(|(line, _)| *line).collect()
     }
 }
 

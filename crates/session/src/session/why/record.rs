@@ -4,7 +4,7 @@ use super::fact::{Fact, Step};
 use super::protocol;
 use crate::session::disposal::discard;
 use crate::session::history::commands::RunCommand;
-use crate::session::views::value_colors::ValueColors;
+use crate::session::history::value_colors::ValueColors;
 use crate::session::{EventKind, EventView, RunHistory, SLICE_EVENTS, Slice, TraceView, WrittenView};
 use paxos_engine::node::{Kind, NodeId, Value};
 use std::mem::take;

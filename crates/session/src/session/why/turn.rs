@@ -3,23 +3,13 @@
 use super::fact::{Fact, Step};
 use super::record::operation;
 use super::{Chain, Chains, cut};
-use crate::session::edits::Change;
+use crate::session::edits::{Change, Ghost};
 use paxos_engine::node::{NodeId, Value};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Turn {
     pub chain: Chain,
     pub ghost: Option<Ghost>,
-}
-
-/// An outcome that the run had before an edit, or would have after one.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Ghost {
-    pub tick: u64,
-    /// The value that was chosen. A leader has none.
-    pub value: Option<Value>,
-    /// The servers that had the value, or the leader.
-    pub nodes: Vec<NodeId>,
 }
 
 impl Chains<'_> {

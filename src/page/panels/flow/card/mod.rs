@@ -22,7 +22,7 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{FlowLabels, PreviewWords, fixity_sentence, preview_sentence};
 use paxos_presentation::i18n::naming::command_name;
 use paxos_session::edits::Edit;
-use paxos_session::views::value_colors::ValueColors;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{Session, Slice};
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -10,7 +10,7 @@ use crate::i18n::words::log::LogWords;
 use crate::i18n::words::script::ScriptWords;
 use paxos_engine::node::{ClientStep, Data, NodeId, Slot, Value};
 use paxos_protocols::script::{Deed, Reason, ScriptNode};
-use paxos_session::views::viewable::script::entry::{decision_name, last_commands};
+use paxos_session::history::viewable::script::entry::{decision_name, last_commands};
 use paxos_session::{EventView, ReasonView};
 
 impl Marks for ScriptNode {

@@ -13,8 +13,8 @@ use crate::i18n::words::log::LogWords;
 use crate::i18n::words::script::ScriptWords;
 use paxos_engine::node::{Ballot, Data, NodeId, Value};
 use paxos_protocols::script::{Reason, ScriptNode, call};
-use paxos_session::views::value_colors::ValueColors;
-use paxos_session::views::viewable::script::entry::{Entry, last_commands};
+use paxos_session::history::value_colors::ValueColors;
+use paxos_session::history::viewable::script::entry::{Entry, last_commands};
 use paxos_session::{
     CustomRole, EntryView, MessageView, NodeView, QuorumView, ReasonView, RoleView, RunHistory, ServerView,
 };

@@ -1,10 +1,10 @@
 //! Builds the views of Multi-Paxos.
 
+use crate::session::data::first_shown;
 use crate::session::history::lost::{KeepsLog, LogLossTracker};
 use crate::session::history::reports::{ElectionNote, MAX_REPORTED_VOTES};
-use crate::session::views::data::first_shown;
-use crate::session::views::viewable::log::{client, store};
-use crate::session::views::viewable::{NodeDetails, Viewable};
+use crate::session::history::viewable::log::{client, store};
+use crate::session::history::viewable::{NodeDetails, Viewable};
 use crate::session::{
     CandidateView, CellView, EntryView, EventView, LeaseView, LogView, MessageContent, QuorumView, ReasonView,
     RoleView, ServerView, SlotView, WrittenView,

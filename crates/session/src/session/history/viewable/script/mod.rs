@@ -5,8 +5,8 @@ pub(in crate::session) mod sketch;
 mod table;
 
 use crate::scenario::{Expectation, ScenarioProtocol, Settings};
-use crate::session::diagnosis::script::{misstep, repeated_steps};
-use crate::session::views::viewable::{NodeDetails, Viewable};
+use crate::session::history::diagnosis::script::{misstep, repeated_steps};
+use crate::session::history::viewable::{NodeDetails, Viewable};
 use crate::session::{
     ClientView, CodeStep, CustomState, EventView, LogView, MessageContent, QuorumView, ReasonView, RoleView,
     RunHistory, ServerView, TracedStep, View, WrittenView,

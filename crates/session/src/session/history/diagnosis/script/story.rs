@@ -2,7 +2,7 @@
 //! that answered next, and that answer.
 
 use super::{Act, Details, Run, Step};
-use crate::session::views::viewable::script::sketch::Log;
+use crate::session::history::viewable::script::sketch::Log;
 use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
 use paxos_engine::node::{Anomaly, AnsweredRequest, ClientStep, NodeId, Value};
 use paxos_protocols::script::client::number_in;

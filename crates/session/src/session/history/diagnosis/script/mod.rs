@@ -10,8 +10,8 @@ mod story;
 mod suspects;
 
 pub(in crate::session) use self::stall::repeated_steps;
-use crate::session::views::viewable::script::entry::Entry;
-use crate::session::views::viewable::script::sketch::{Log, Sketch};
+use crate::session::history::viewable::script::entry::Entry;
+use crate::session::history::viewable::script::sketch::{Log, Sketch};
 use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
 use paxos_engine::node::{ContractRule, Data, Effect, NodeId, Slot, Value};
 use paxos_engine::sim::{KEYFRAME_EVENTS, Moment, SimEventKind, Timeline};

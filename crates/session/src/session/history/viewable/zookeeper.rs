@@ -1,7 +1,7 @@
 //! Builds the views of ZooKeeper's tree and clients.
 
 use super::zab::{ServiceData, ViewableService};
-use crate::session::views::viewable::ClientNews;
+use crate::session::history::viewable::ClientNews;
 use crate::session::{ClientView, MessageContent, ReasonView, RecipeView, TreeView, ZooKeeperClientView};
 use paxos_engine::node::{NodeId, Value};
 use paxos_protocols::zookeeper::tree::{Text, TreeTxn, Watches};

@@ -4,7 +4,7 @@
 //! failure does not need, so a crash or an old message that is left in its run has a part in the failure.
 
 use super::{Act, Run, Step};
-use crate::session::views::viewable::script::entry::{Fields, TERM, number};
+use crate::session::history::viewable::script::entry::{Fields, TERM, number};
 use crate::session::{Blame, BlameDetail as Detail, CustomRole, TracedStep};
 use paxos_engine::node::{Data, NodeId};
 use paxos_protocols::script::{Deed, Handler, Message, Reason, call};

@@ -1,9 +1,9 @@
 //! Builds the views of Raft.
 
+use crate::session::data::first_shown;
 use crate::session::history::lost::{KeepsLog, LogLossTracker};
-use crate::session::views::data::first_shown;
-use crate::session::views::viewable::log::{client, store};
-use crate::session::views::viewable::{NodeDetails, Viewable};
+use crate::session::history::viewable::log::{client, store};
+use crate::session::history::viewable::{NodeDetails, Viewable};
 use crate::session::{
     CandidateView, CellView, EntryView, LeaseView, LogView, MessageContent, QuorumView, ReasonView, RoleView,
     ServerView, SlotView, WrittenView,

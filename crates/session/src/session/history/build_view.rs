@@ -1,8 +1,8 @@
 //! Converts simulation types to views.
 
-use super::data::SLOTS_SHOWN;
 use super::viewable::{NodeDetails, Viewable};
 use crate::scenario::Bilingual;
+use crate::session::data::SLOTS_SHOWN;
 use crate::session::history::any_timeline::StateView;
 use crate::session::{
     ChosenView, DeliveryObstacle, EventKind, EventView, MessageView, NetworkView, NodeView, QuorumView, Sample,

@@ -1,6 +1,6 @@
 //! Builds the views of Synod.
 
-use crate::session::views::viewable::{NodeDetails, Viewable};
+use crate::session::history::viewable::{NodeDetails, Viewable};
 use crate::session::{LogView, MemoryView, MessageContent, QuorumView, ReasonView, WrittenView};
 use paxos_engine::node::NodeId;
 use paxos_engine::world::{NodeHost, World};

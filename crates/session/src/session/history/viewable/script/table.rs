@@ -2,7 +2,7 @@
 
 use super::entry::Entry;
 use super::sketch::{Log, Sketch};
-use crate::session::views::data::first_shown;
+use crate::session::data::first_shown;
 use crate::session::{CellView, CustomRole, LogView, QuorumView, SlotView};
 use paxos_engine::node::{Ballot, NodeId, Slot};
 use paxos_engine::world::World;

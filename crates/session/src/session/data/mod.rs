@@ -6,6 +6,7 @@
 mod custom;
 mod log;
 mod reason;
+pub(super) mod sampling;
 mod synod;
 mod terms;
 mod zab;

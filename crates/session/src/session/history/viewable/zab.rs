@@ -2,10 +2,10 @@
 
 use crate::scenario::ScenarioProtocol;
 use crate::scenario::protocol::zab::ScenarioService;
+use crate::session::data::first_shown;
 use crate::session::history::lost::{KeepsLog, LogLossTracker};
-use crate::session::views::data::first_shown;
-use crate::session::views::viewable::log::store;
-use crate::session::views::viewable::{ClientNews, NodeDetails, Viewable, log};
+use crate::session::history::viewable::log::store;
+use crate::session::history::viewable::{ClientNews, NodeDetails, Viewable, log};
 use crate::session::{
     CellView, ClientView, EntryView, EpochsView, LeadingView, LearningView, LogView, LookingView, MessageContent,
     QuorumView, ReasonView, RoleView, ServerView, SlotView, TreeView, WrittenView,
