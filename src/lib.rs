@@ -128,12 +128,16 @@
 //!   must never change.
 //! - Properties are checked on the [`Ledger`](engine::world::Ledger), which records every vote even if a node forgets.
 //! - Shared code names no protocol. It asks the spec, or calls an [adapter](#a-protocol) through `with_protocol!`.
+//! - `page/state/offer.rs` says what a reader may see and do in a frame, a lesson, an exercise and so on. Components
+//!   read its result. `page/state/tests/offers.txt` has the table, and `UPDATE_TRANSCRIPTS=1` records a change of it.
+//! - Long work on the page goes through `page/browser/background.rs`, in slices. Its logic lives in the session.
 //! - Translated texts are in `i18n`, in a `words.rs` of the root, or with their lesson or random run.
 //! - The five internal crates have no Cargo feature except `threads`. Cargo already compiles them for each target and
 //!   profile, with and without `threads`, and each further feature would add to those builds.
 //! - Everything that can grow has a limit, and a message for the user who reaches it.
 //!
-//! `tests/architecture` checks the folders' order, the purity, the naming of protocols, the texts and the features.
+//! `tests/architecture` checks the order of the folders and of the session's modules, the purity, the naming of
+//! protocols, the texts and the features.
 //!
 //! # What is public
 //!

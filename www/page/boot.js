@@ -28,6 +28,8 @@
     return new Promise((resolve) => load(names).then(resolve, (error) => stop(isTrap(error) ? "trap" : "old", String(error))));
   }
 
+  globalThis.paxosMark = (name) => performance.mark(name);
+
   async function start() {
     await loadScreen();
     await settled();

@@ -39,11 +39,16 @@ async function allDownloads() {
 /** A file may be listed again, without a size. @param {ReturnType<typeof entries>} files */
 const sizes = (files) => Object.fromEntries(files.filter(({ encodedBodySize }) => encodedBodySize > 0).map(({ name, encodedBodySize }) => [new URL(name).pathname, encodedBodySize]));
 
-/** Counts what the page had requested when it could be played. @returns {Promise<Visit>} */
-async function untilPlayable() {
-  const milliseconds = await timeOf("paxos-playable");
+/** Counts what the page had requested when it had set all these marks. @param {string[]} marks @returns {Promise<Visit>} */
+async function untilMarked(...marks) {
+  const milliseconds = Math.max(...(await Promise.all(marks.map(timeOf))));
   return { milliseconds, files: sizes((await allDownloads()).filter(({ startTime }) => startTime < milliseconds)) };
 }
+
+const untilPlayable = () => untilMarked("paxos-playable");
+
+/** The first picture may need a further part. */
+const untilDrawn = () => untilMarked("paxos-playable", "paxos-drawn");
 
 /** Counts the HTML file, the files that it names and does not put off, and a poster. @returns {Promise<Visit>} */
 async function untilReadable() {

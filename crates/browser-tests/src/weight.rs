@@ -31,6 +31,7 @@ const RAFT: &str = "#p1.ACcwDAA3iAFhZINZBrekCFijwe3IyQe2UYAJKRGcRQ2gc0JcAOjsrD0"
 const DIAGRAM: &str = include_str!("five.mermaid");
 
 const PLAYABLE: &str = concat!(include_str!("weight.js"), "return untilPlayable()");
+const DRAWN: &str = concat!(include_str!("weight.js"), "return untilDrawn()");
 const READABLE: &str = concat!(include_str!("weight.js"), "return untilReadable()");
 
 const MARKED: &str = concat!(include_str!("weight.js"), "return timeOf('paxos-playable')");
@@ -43,7 +44,7 @@ const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
     ("the welcome screen can be read", "index.html", "", READABLE, 18),
     ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 650),
-    ("the same run plays as a link", "index.html", RAFT, PLAYABLE, 750),
+    ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 750),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 880),
     ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 850),
     ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_620),
@@ -74,7 +75,9 @@ pub async fn run(mut options: Options) -> Result<bool> {
             "\n| processor time until it plays | first visit | second visit | ratio | ratio of the whole browser |"
         );
         println!("| --- | --- | --- | --- | --- |");
-        for (name, file, fragment, ..) in WAYS.into_iter().filter(|way| way.3 == PLAYABLE && way.0.contains(&only)) {
+        for (name, file, fragment, ..) in
+            WAYS.into_iter().filter(|way| [PLAYABLE, DRAWN].contains(&way.3) && way.0.contains(&only))
+        {
             table.print_second_visit(name, &site.url(&[file, fragment].concat())).await?;
         }
         println!();

@@ -179,6 +179,11 @@ pub fn media_matches(query: &str) -> bool {
     media_query(query).is_some_and(|list| list.matches())
 }
 
+/// Whether the window has room for two columns.
+pub fn is_wide() -> bool {
+    media_matches("(min-width: 900px)")
+}
+
 fn media_query(query: &str) -> Option<MediaQueryList> {
     window()?.match_media(query).ok().flatten()
 }

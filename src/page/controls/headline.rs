@@ -14,9 +14,8 @@ use paxos_presentation::i18n::verdict::VerdictWords;
 use paxos_session::views::breach::LeadUp;
 use yew::{Callback, Html, html};
 
-/// Whether the headline is up. Each of two runs shows its own verdict instead, and an exercise reports on its goals.
-pub fn has_headline(controller: &RunController, page: &PageState) -> bool {
-    page.shown.beside.is_none() && first_broken(&page.shown).is_some() && !controller.is_exercise()
+pub fn has_headline(page: &PageState) -> bool {
+    page.offer().shows_commentary && first_broken(&page.shown).is_some()
 }
 
 /// Renders the headline. It stays brief while the scenario's captions tell the story.

@@ -46,10 +46,10 @@ pub fn alerts(controller: &RunController, page: &PageState) -> Html {
         }
     };
     let (holds, verdict) = of_run(shown, page.lang);
-    let code = controller.read(|run| run.scenario().settings.optional_code()).filter(|_| page.editor.is_none());
+    let code = controller.read(|run| run.scenario().settings.optional_code()).filter(|_| page.offer().shows_results);
     html! {
         <div class="alerts">
-            if has_headline(controller, page) {
+            if has_headline(page) {
                 {headline(controller, page)}
             } else if !holds && shown.beside.is_none() {
                 {row("alert-broken", verdict, Dialog::Properties)}

@@ -3,6 +3,7 @@
 use super::RunController;
 use crate::page::browser::clock::DisplayClock;
 use crate::page::state::model::CommandValidator;
+use crate::page::state::offer::Offer;
 use crate::page::state::storage::progress::Progress;
 use crate::page::state::storage::runs::SavedRun;
 use crate::page::state::storage::scenarios::OwnScenario;
@@ -86,8 +87,8 @@ impl RunController {
         self.0.store.borrow().other_runs(self.0.state.borrow().saved_at())
     }
 
-    pub fn is_exercise(&self) -> bool {
-        self.read(|session| session.scenario().is_exercise())
+    pub fn offer(&self) -> Offer {
+        self.0.state.borrow().page().offer()
     }
 
     pub fn keeps_log(&self) -> bool {

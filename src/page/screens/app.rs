@@ -1,13 +1,13 @@
 //! The root component of the whole page. It lays out the regions and passes the state to each.
 
-use super::arrangement::{Arrangement, WIDE, use_arrangement};
+use super::arrangement::use_arrangement;
 use super::caption::caption;
 use super::comparison::run_switch;
 use super::course;
 use super::dialogs::open_dialog;
 use super::dock::{dock, shows_dock, use_authors_chain};
 use super::editor::editor_pane;
-use super::flow::{flow, is_played_in_flow};
+use super::flow::flow;
 use super::guide;
 use super::header::{HeaderProps, header, run_bar};
 use super::keyboard::use_keyboard;
@@ -24,6 +24,8 @@ use crate::page::controls::{dropped, verdict};
 use crate::page::effects::RunController;
 use crate::page::effects::hooks::{in_one_frame, use_playground};
 use crate::page::panels::protocol::below_stage;
+use crate::page::state::arrangement::Arrangement;
+use crate::page::state::offer::Place;
 use crate::page::state::parts::PartSet;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::workbench::Picture;
@@ -44,17 +46,18 @@ use yew::{AttrValue, Callback, Html, MouseEvent, classes, component, hook, html,
 #[component]
 pub fn App() -> Html {
     let (controller, page) = use_playground(None);
-    use_keyboard(&controller, &page, false, true);
+    use_keyboard(&controller, &page);
     use_dropped_files(&controller);
     use_welcome(&controller, page.screen);
     use_code_beside_its_run(&controller, &page);
-    let (regions, screen) = (use_regions(&controller, &page, false), page.screen);
-    let (editor, arrangement) = (page.editor.as_ref().filter(|_| !page.lecture), use_arrangement(&controller, &page));
+    let regions = use_regions(&controller, &page);
+    let screen = page.screen;
+    let offer = page.offer();
+    let editor = page.editor.as_ref().filter(|_| offer.shows_editor);
+    let arrangement = use_arrangement(&page);
     let has_panels = use_panels(&page, arrangement.why);
-    // Below a stage, the flow follows later, into a place that is kept for it.
-    let is_below_stage = arrangement.picture == Picture::Both && screen == Screen::Playground;
-    let waits_for_flow = arrangement.picture != Picture::Stage && !is_below_stage || page.shown.facts.is_live;
-    let has_flow = use_part(Part::Flow, waits_for_flow);
+    let has_flow = use_part(Part::Flow, arrangement.waits_for_flow);
+    use_mark_when_drawn(has_flow || !arrangement.waits_for_flow);
     use_later_part(Part::Flow);
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
     let flow_or_room = || {
@@ -68,12 +71,9 @@ pub fn App() -> Html {
     let has_dock = arrangement.picture != Picture::Stage && shows_dock(&controller, &page);
     use_authors_chain(&controller, &page, None);
     use_later_part(Part::Panels);
-    let is_puzzle = screen.has_stage() && controller.read(Session::has_puzzle);
-    // The flow of an exercise shows the whole run at once.
-    let is_timeless = arrangement.has_course_flow() && !screen.is_lesson() && !page.playing;
     let class = classes!(
         "app",
-        if is_puzzle { Some("in-puzzle") } else { screen_class(screen) },
+        screen_class(&page),
         arrangement.classes(),
         has_dock.then_some("has-dock"),
         editor.map(|_| "is-writing")
@@ -87,7 +87,7 @@ pub fn App() -> Html {
             if let Some(editor) = editor {
                 {part::editor(|| editor_pane(&controller, &page, editor))}
             }
-            if is_puzzle {
+            if offer.shows_puzzle {
                 <main class="stage-area">
                     {verdict::alerts(&controller, &page)}
                     {puzzle(&regions, &page)}
@@ -102,7 +102,7 @@ pub fn App() -> Html {
             }
             {(*panel).clone()}
             {flow_in(Picture::Both).unwrap_or_default()}
-            if screen.shows(Panel::Transport) && !is_puzzle && !is_timeless {
+            if arrangement.has_transport {
                 {transport(&TransportProps::new(&controller, &page))}
             }
             {in_one_frame(&controller, &page)}
@@ -116,16 +116,27 @@ pub fn App() -> Html {
     }
 }
 
-fn screen_class(screen: Screen) -> Option<&'static str> {
-    match screen {
-        Screen::Playground => None,
-        Screen::Welcome => Some("is-welcome"),
-        _ if !screen.has_stage() => Some("is-document"),
-        _ if screen.level().is_some() => Some("in-course in-level"),
-        _ if screen.narrated().is_none() && !screen.is_lesson() => Some("in-course in-exercise"),
-        _ if screen.shows(Panel::Tree) => Some("in-course in-lesson"),
-        _ => Some("in-course in-lesson hides-tree"),
-    }
+fn screen_class(page: &PageState) -> Option<&'static str> {
+    Some(match page.situation().place {
+        _ if page.offer().shows_puzzle => "in-puzzle",
+        Place::Playground | Place::Frame { .. } => return None,
+        Place::Document if page.screen == Screen::Welcome => "is-welcome",
+        Place::Document => "is-document",
+        Place::Level => "in-course in-level",
+        Place::Exercise | Place::Challenge => "in-course in-exercise",
+        Place::Lesson | Place::LessonTask | Place::Quiz if page.screen.shows(Panel::Tree) => "in-course in-lesson",
+        Place::Lesson | Place::LessonTask | Place::Quiz => "in-course in-lesson hides-tree",
+    })
+}
+
+/// `./dev weight` counts a link's downloads up to this mark.
+#[hook]
+fn use_mark_when_drawn(is_drawn: bool) {
+    use_effect_with(is_drawn, |is_drawn| {
+        if *is_drawn {
+            platform::call_boot("paxosMark", "paxos-drawn");
+        }
+    });
 }
 
 /// Renders everything that precedes the stage. For a screen without a stage, that is the whole screen.
@@ -148,26 +159,25 @@ fn top(controller: &RunController, page: &PageState, arrangement: Arrangement) -
 /// `flow` takes the place of the stage.
 fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Option<Html>) -> Html {
     let (controller, shown) = (&regions.controller, &page.shown);
-    // In an exercise, the flow's own menus have every move.
-    let has_menus = arrangement.picture == Picture::Flow && controller.read(is_played_in_flow);
-    let has_tools = !page.is_watch_only() && !page.lecture && !has_menus && page.card_address().is_none();
+    let offer = page.offer();
+    let has_tools = if arrangement.picture == Picture::Flow { offer.has_tools_in_flow } else { offer.has_tools };
     let hint = has_tools.then(|| hint(controller, page, arrangement));
     // A live cluster has its own words for its end.
     let is_over = page.rest == Some(PauseReason::Over) && !shown.facts.is_live;
     html! {
         <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
-            if let Some(address) = page.card_address().filter(|_| page.screen == Screen::Playground) {
+            if let Some(address) = page.card_address().filter(|_| offer.shows_way_to_card) {
                 <div class="run-bar to-card"><a class="button" href={format!("#{address}")}>{icon(Icon::Undo)}{PracticeLink::of(page.lang).back}</a></div>
-            } else if page.screen == Screen::Playground {
+            } else if offer.shows_run_bar {
                 {run_bar(&HeaderProps::new(controller, page), arrangement)}
             } else if page.screen.level().is_some() {
                 <div class="level-bar">{arrangement.picture_switch(controller, page.lang)}{arrangement.why_button(controller, page.lang)}</div>
             }
-            if page.screen.narrated().is_none() && !page.screen.is_lesson() {
+            if offer.shows_heading {
                 {stage_heading(regions, page)}
             }
             // A lesson has this switch in its header.
-            if arrangement.has_course_switch && !page.screen.is_lesson() {
+            if arrangement.has_course_switch && offer.shows_heading {
                 <div class="level-bar">
                     if let Some(beside) = shown.beside.as_ref().filter(|_| arrangement.has_course_flow()) {
                         {part::comparison(|| run_switch(controller, page, beside))}
@@ -233,7 +243,7 @@ fn use_code_beside_its_run(controller: &RunController, page: &PageState) {
     use_effect_with(has_code.then_some(page.shown.facts.run), move |run| {
         if run.is_some()
             && controller.page().editor.is_none()
-            && platform::media_matches(WIDE)
+            && platform::is_wide()
             && !controller.read(|session| session.scenario().asks_anything())
         {
             open_code_unasked(controller);

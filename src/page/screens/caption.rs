@@ -28,29 +28,29 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
         return part::questions(|| html! { <guide::Narrator {controller} {page} {tour} /> });
     }
     let inquiry = super::outcome::inquiry(controller, page);
-    let is_live =
-        page.shown.facts.is_live && page.editor.is_none() && !page.lecture && super::regions::has_part(Part::Flow);
+    let offer = page.offer();
+    let is_live = page.shown.facts.is_live && offer.shows_live_row && super::regions::has_part(Part::Flow);
     if let Some(text) = inquiry {
         return match is_live {
             true => part::flow(|| super::live::live_row(controller, page, Some(text))),
             false => html! { <div class="caption">{text}</div> },
         };
     }
-    if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| !page.lecture) {
+    if let Some(moves) = page.workbench.greeting.as_ref().filter(|_| offer.shows_greeting) {
         return part::flow(|| super::greeting::greeting(controller, moves, page));
     }
-    if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(controller, page) {
+    if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(page) {
         return Html::default();
     }
     if is_live {
         return part::flow(|| super::live::live_row(controller, page, None));
     }
     let is_unplayed = page.shown.view.position == 0 && page.shown.view.next_tick.is_some() && !page.playing;
-    if is_unplayed && page.workbench.linked_run == Some(page.shown.facts.run) && !page.lecture {
+    if is_unplayed && page.workbench.linked_run == Some(page.shown.facts.run) && offer.shows_greeting {
         return invitation(controller, page);
     }
     // Why is closed at first, so a run without any text says what has just happened.
-    let is_silent = !page.shown.facts.captioned && page.shown.beside.is_none() && !controller.is_exercise();
+    let is_silent = !page.shown.facts.captioned && offer.shows_commentary;
     if is_silent && bilingual(page.lang, &page.shown.facts.about).is_none() && misstep::at_cursor(controller).is_none()
     {
         return html! { <div class="caption">{outcome_and_commentary(controller, page)}</div> };
@@ -115,5 +115,6 @@ pub fn caption_with(controller: &RunController, page: &PageState, button: Option
 pub fn warning(page: &PageState) -> Option<&'static str> {
     let is_edited = page.shown.status.departure == Some(Departure::Edited);
     // The editor shows the lines that fail, and the warning would push the stage down at every keystroke.
-    ((is_edited || page.fails_as_written()) && page.editor.is_none()).then_some(GuideWords::of(page.lang).other_run)
+    ((is_edited || page.fails_as_written()) && page.offer().shows_results)
+        .then_some(GuideWords::of(page.lang).other_run)
 }

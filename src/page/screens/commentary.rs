@@ -1,6 +1,5 @@
 //! The sentence that stands in for a caption that no longer describes the stage.
 
-use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{DisplayedRun, MAX_DRAWN_MESSAGES, PageState};
@@ -20,9 +19,10 @@ pub fn commentary(controller: &RunController, page: &PageState) -> Html {
 
 /// Like [`commentary`], below the run's last outcome.
 pub fn outcome_and_commentary(controller: &RunController, page: &PageState) -> Html {
-    match platform::is_embedded() {
-        true => commentary(controller, page),
-        false => part::page(|| super::outcome::with_last_outcome(controller, page, last_event(controller, page))),
+    if page.offer().shows_outcomes {
+        part::page(|| super::outcome::with_last_outcome(controller, page, last_event(controller, page)))
+    } else {
+        commentary(controller, page)
     }
 }
 

@@ -6,7 +6,6 @@ use super::regions::has_part;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
-use crate::page::state::route::Screen;
 use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
@@ -35,7 +34,7 @@ pub fn shows_dock(controller: &RunController, page: &PageState) -> bool {
 #[hook]
 pub fn use_authors_chain(controller: &RunController, page: &PageState, opening: Option<Subject>) {
     let subject = controller.read(|run| run.caption_subject(&page.shown.view)).or(opening);
-    let subject = subject.filter(|_| !page.playing && !page.lecture && page.screen == Screen::Playground);
+    let subject = subject.filter(|_| page.offer().opens_authors_chains);
     let controller = controller.clone();
     use_effect_with((subject, page.shown.clone()), move |(subject, _)| {
         let inquiry = controller.page().workbench.inquiry.clone();

@@ -3,14 +3,14 @@
 use super::comparison::inspected_run;
 use super::regions::use_part;
 use super::regions::{Regions, run_name};
-use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::flow::{FlowPicture, FlowRun, Request};
 use crate::page::panels::stage::actions::suggestion;
 use crate::page::state::TourAction;
 use crate::page::state::history_source::outline_history;
 use crate::page::state::model::{Selection, Shared, Tool};
-use crate::page::state::route::{CourseScreen, Screen};
+use crate::page::state::offer::Offer;
+use crate::page::state::route::CourseScreen;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::why::Question;
 use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
@@ -29,27 +29,25 @@ const LEAD_IN_TICKS: u64 = 40;
 /// Renders the flow. The part `flow` must have arrived.
 pub fn flow(regions: &Regions, page: &PageState) -> Html {
     let controller = regions.controller.clone();
-    let read_only = regions.read_only;
-    part::flow(|| html! { <FlowRegion {controller} page={page.clone()} {read_only} /> })
+    part::flow(|| html! { <FlowRegion {controller} page={page.clone()} /> })
 }
 
 #[derive(Properties, PartialEq)]
 struct FlowRegionProps {
     controller: RunController,
     page: PageState,
-    read_only: bool,
 }
 
 #[component]
-fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps) -> Html {
+fn FlowRegion(FlowRegionProps { controller, page }: &FlowRegionProps) -> Html {
     let shown = inspected_run(page, &page.shown);
     let outline = Shared::from(controller.read(Session::outline));
-    let horizon = horizon(controller, page);
-    let is_exercise = controller.read(is_played_in_flow) && page.editor.is_none() && !page.screen.is_lesson();
-    let first_tick = first_tick(controller, page, is_exercise);
-    let ahead = use_memo((outline, horizon, *read_only, page.lang), |(outline, horizon, read_only, lang)| {
+    let Offer { changes_run, shows_prompts, flow: offer, .. } = page.offer();
+    let horizon = horizon(page);
+    let first_tick = first_tick(controller, page);
+    let ahead = use_memo((outline, horizon, changes_run, page.lang), |(outline, horizon, changes_run, lang)| {
         let previewer =
-            controller.read(Session::previewer).filter(|_| !read_only && horizon.is_none()).map(Shared::from);
+            controller.read(Session::previewer).filter(|_| *changes_run && horizon.is_none()).map(Shared::from);
         let story =
             outline.misstep.as_ref().map(|it| part::protocol::script(|| story_labels(it, *lang))).unwrap_or_default();
         with_future(outline, *horizon).map(|run| FlowRun { previewer, story, ..run })
@@ -57,75 +55,58 @@ fn FlowRegion(FlowRegionProps { controller, page, read_only }: &FlowRegionProps)
     // Only the main run has an outline.
     let run =
         (*ahead).clone().filter(|_| !page.looks_beside).unwrap_or_else(|| FlowRun::so_far(&shown.history, &shown.view));
-    let is_fixed_anyway = (*read_only && platform::is_embedded()) || is_exercise || page.screen.is_lesson();
     let run = FlowRun {
-        fixity: controller.read(Session::fixity).filter(|_| !is_fixed_anyway),
+        fixity: controller.read(Session::fixity).filter(|_| offer.explains_fixity),
         first_event: run.history.read(|history| history.moments().partition_point(|moment| moment.tick < first_tick)),
         ..run
     };
     let moves = use_callback((controller.clone(), page.lang), |(target, tick), (controller, lang)| {
         part::panels(|| controller.read(|run| super::exercise::moves_at(run, &target, tick, *lang)))
     });
-    let has_moves = use_part(Part::Panels, is_exercise) && is_exercise && !read_only;
-    let invited =
-        page.shown.tour.as_ref().and_then(|tour| tour.awaited_move().cloned()).filter(|_| page.editor.is_none());
+    let has_moves = use_part(Part::Panels, offer.plays_exercise) && offer.has_moves;
+    let invited = page.shown.tour.as_ref().and_then(|tour| tour.awaited_move().cloned()).filter(|_| shows_prompts);
     let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());
     let on_request = use_callback(controller.clone(), |request, controller| carry_out(controller, request));
     use_effect_with(controller.clone(), |controller| {
         let controller = controller.clone();
         move || controller.dispatch(WorkbenchAction::Axis(None))
     });
-    let takes_commands = !read_only && page.workbench.greeting.is_none() && !page.screen.is_lesson();
-    // The log hides its chosen row for the same reason: it could answer the question.
-    let hides_choices = page.screen.is_lesson() && page.shown.tour.as_ref().is_some_and(|tour| tour.awaits_answer());
     // A lesson's verdict and an author's caption open a chain, even where the reader cannot ask for one.
-    let is_offered = page.screen.is_lesson() || page.workbench.inquiry.is_authored();
+    let is_offered = offer.shows_verdicts || page.workbench.inquiry.is_authored();
     let is_explained = is_offered && page.workbench.inquiry.chain().is_some() && !page.looks_beside;
     let inquiry = (is_explained || can_ask_why(controller, page)).then(|| page.workbench.inquiry.clone());
     html! {
         <section class="diagram" id="diagram" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
             {run_name(page)}
             <FlowPicture key={shown.facts.run} {run} view={shown.view.clone()} lang={page.lang} selection={page.selection.clone()}
-                clock={controller.clock()} {on_request} {takes_commands} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
+                clock={controller.clock()} {on_request} {offer} is_playing={page.playing} marks_deciders={page.workbench.marks_deciders}
                 tool={page.workbench.tool.unwrap_or_default()} numbered={page.workbench.sender_lines.clone()} {inquiry} {pending_edit}
-                moves={has_moves.then_some(moves)} {invited} {hides_choices}
-                hides_cursor={is_exercise && !page.playing && page.screen != Screen::Playground} />
+                moves={has_moves.then_some(moves)} {invited} />
         </section>
     }
 }
 
-/// Whether the run is an exercise in which time passes by itself. Its flow shows where the moves so far lead.
-pub fn is_played_in_flow(run: &Session) -> bool {
-    let scenario = run.scenario();
-    scenario.is_exercise() && !scenario.is_puzzle() && !scenario.settings.manual && !scenario.has_questions()
-}
-
 /// Returns the tick at which the picture begins. What comes before it only sets the scene.
-fn first_tick(controller: &RunController, page: &PageState, is_exercise: bool) -> u64 {
+fn first_tick(controller: &RunController, page: &PageState) -> u64 {
     let asked = || Some(controller.read(Session::exercise)?.asked_at?.1.tick.saturating_sub(LEAD_IN_TICKS));
     let of_lesson = page.screen.in_course().and_then(CourseScreen::lesson_flow).map(|flow| flow.first_tick);
-    of_lesson.or_else(|| is_exercise.then(|| part::course(asked))?).unwrap_or(0)
+    of_lesson.or_else(|| page.offer().flow.plays_exercise.then(|| part::course(asked))?).unwrap_or(0)
 }
 
 /// Whether the whole run may be explained. A chain would give away what lies beyond a horizon.
 pub fn can_ask_why(controller: &RunController, page: &PageState) -> bool {
-    let is_workbench = page.screen == Screen::Playground || page.screen.level().is_some();
-    let has_dock = is_workbench && !page.lecture;
     let is_short = |run: &Session| run.outline().history().is_some();
-    has_dock
-        && !controller.is_exercise()
-        && page.shown.beside.is_none()
-        && horizon(controller, page).is_none()
-        && controller.read(is_short)
+    page.offer().asks_why && horizon(page).is_none() && controller.read(is_short)
 }
 
 /// Returns the moment beyond which the flow would give something away, or would leave a frame's stretch.
-fn horizon(controller: &RunController, page: &PageState) -> Option<Moment> {
+fn horizon(page: &PageState) -> Option<Moment> {
+    let offer = page.offer();
     let DisplayedRun { tour, view, .. } = &*page.shown;
     let question = tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].rest));
     let greeting = page.workbench.greeting.as_ref().filter(|_| view.next_tick.is_some()).map(|_| view.moment);
-    let prompt = tour.as_ref().filter(|_| page.editor.is_none()).and_then(|tour| Some(tour.next_move()?.rest));
-    let exercise = (controller.is_exercise() && !controller.read(is_played_in_flow)).then_some(view.frontier);
+    let prompt = tour.as_ref().filter(|_| offer.shows_prompts).and_then(|tour| Some(tour.next_move()?.rest));
+    let exercise = offer.hides_future.then_some(view.frontier);
     [question, prompt, exercise, greeting, page.stretch.end].into_iter().flatten().min()
 }
 
@@ -169,7 +150,7 @@ fn carry_out(controller: &RunController, request: Request) {
 }
 
 fn within_horizon(controller: &RunController, tick: u64) -> u64 {
-    horizon(controller, &controller.page()).map_or(tick, |horizon| tick.min(horizon.tick))
+    horizon(&controller.page()).map_or(tick, |horizon| tick.min(horizon.tick))
 }
 
 /// The tool acts on its target as it is at that tick. A proposal gets a value that the whole run lacks.

@@ -1,11 +1,11 @@
 //! The page header: the protocol and the buttons that act on the whole run. Below it, the run's title and verdict.
 
-use super::arrangement::Arrangement;
 use super::more::more;
 use super::protocol_switch::protocol_switch;
 use super::{course, editor};
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
+use crate::page::state::arrangement::Arrangement;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, DisplayedRun, PageState, Theme};
 use crate::page::widgets::glossary::with_glossary;

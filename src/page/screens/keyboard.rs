@@ -12,7 +12,7 @@ use crate::page::state::why::WhyAction;
 use crate::page::state::{Dialog, PageAction, PageState, PauseReason, WorkbenchAction};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, MessageName, NetworkLink};
-use paxos_session::{Session, View, part};
+use paxos_session::{View, part};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -20,11 +20,11 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::{UseStateHandle, hook, use_effect_with, use_mut_ref};
 
 #[hook]
-pub fn use_keyboard(controller: &RunController, page: &UseStateHandle<PageState>, read_only: bool, lab: bool) {
+pub fn use_keyboard(controller: &RunController, page: &UseStateHandle<PageState>) {
     let latest = use_mut_ref(|| page.clone());
     latest.replace(page.clone());
-    use_effect_with((controller.clone(), read_only, lab), move |(controller, read_only, lab)| {
-        let (controller, read_only, lab) = (controller.clone(), *read_only, *lab);
+    use_effect_with(controller.clone(), move |controller| {
+        let controller = controller.clone();
         let pointed = Rc::new(Cell::new(false));
         let listeners = platform::window().map(|window| {
             let by_pointer = pointed.clone();
@@ -34,12 +34,7 @@ pub fn use_keyboard(controller: &RunController, page: &UseStateHandle<PageState>
                     if event.key() == "Tab" {
                         pointed.set(false);
                     }
-                    on_key(
-                        &controller,
-                        &latest,
-                        &KeyContext { read_only, lab, focused_by_pointer: pointed.get() },
-                        &event,
-                    );
+                    on_key(&controller, &latest, pointed.get(), &event);
                 }
             });
             (pointer, keys)
@@ -48,22 +43,14 @@ pub fn use_keyboard(controller: &RunController, page: &UseStateHandle<PageState>
     });
 }
 
-struct KeyContext {
-    read_only: bool,
-    /// Whether the bug lab is available.
-    lab: bool,
-    /// Whether focus last moved by mouse or touch instead of Tab.
-    focused_by_pointer: bool,
-}
-
+/// `focused_by_pointer` says whether the focus last moved by mouse or touch instead of Tab.
 fn on_key(
     controller: &RunController,
     page: &RefCell<UseStateHandle<PageState>>,
-    context: &KeyContext,
+    focused_by_pointer: bool,
     event: &KeyboardEvent,
 ) {
     let page = page.borrow().clone();
-    let read_only = context.read_only || page.is_watch_only();
     if page.dialog.is_some() || !page.screen.has_stage() || event.default_prevented() || event.is_composing() {
         return;
     }
@@ -73,21 +60,19 @@ fn on_key(
     }
     let key = event.key();
     let used = if event.ctrl_key() || event.meta_key() {
-        !read_only && on_control_key(controller, &key, event.shift_key())
+        page.offer().changes_run && on_control_key(controller, &key, event.shift_key())
     } else if event.alt_key() {
         false
     } else {
-        let button =
-            under.as_ref().filter(|element| key == " " && context.focused_by_pointer && is_within(element, "button"));
+        let button = under.as_ref().filter(|element| key == " " && focused_by_pointer && is_within(element, "button"));
         if let Some(button) = button.and_then(|button| button.dyn_ref::<HtmlElement>()) {
             // After a mouse click on a button, Space should toggle playback instead of pressing the button again.
             let _ = button.blur();
-            on_plain_key(controller, &page, context, &key);
+            on_plain_key(controller, &page, &key);
             event.prevent_default();
             return;
         }
-        !under.as_ref().is_some_and(|element| handles_key(element, &key))
-            && on_plain_key(controller, &page, context, &key)
+        !under.as_ref().is_some_and(|element| handles_key(element, &key)) && on_plain_key(controller, &page, &key)
     };
     if used {
         event.prevent_default();
@@ -121,17 +106,17 @@ fn on_control_key(controller: &RunController, key: &str, shift: bool) -> bool {
     true
 }
 
-fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyContext, key: &str) -> bool {
+fn on_plain_key(controller: &RunController, page: &PageState, key: &str) -> bool {
     if guide::answer_by_key(controller, key)
         || page.screen.narrated().is_some_and(|screen| part::course(|| course::on_key(controller, screen, key)))
     {
         return true;
     }
+    let offer = page.offer();
     // A puzzle has no stage and no playback.
-    if key != "Escape" && controller.read(Session::has_puzzle) {
+    if key != "Escape" && offer.shows_puzzle {
         return false;
     }
-    let read_only = context.read_only || page.is_watch_only();
     match key {
         " " => controller.toggle(),
         // A slide deck around the frame gets the arrows that have nothing left to do.
@@ -147,7 +132,7 @@ fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyConte
         "-" => controller.set_speed(page.speed.saturating_sub(1)),
         "?" => controller.open_dialog(Dialog::Keys),
         "l" | "L" => controller.dispatch(PageAction::Lecture(!page.lecture)),
-        "b" if context.lab && !read_only => controller.open_dialog(Dialog::Lab),
+        "b" if offer.has_lab => controller.open_dialog(Dialog::Lab),
         "Escape" if page.selection.is_some() => controller.dispatch(PageAction::Select(None)),
         "Escape" if page.workbench.inquiry.chain().is_some() => {
             controller.dispatch(WorkbenchAction::Why(WhyAction::Close))
@@ -160,7 +145,7 @@ fn on_plain_key(controller: &RunController, page: &PageState, context: &KeyConte
             Some((number, _)) => controller.dispatch(PageAction::Dismiss(*number)),
             None => return false,
         },
-        _ => return select(controller, page, key) || (!read_only && act_on_selection(controller, page, key)),
+        _ => return select(controller, page, key) || (offer.changes_run && act_on_selection(controller, page, key)),
     }
     true
 }

@@ -1,12 +1,12 @@
 //! The header's *More* menu: the other ways to work on a run, and the settings.
 
-use super::arrangement::Arrangement;
 use super::editor;
 use super::header::{HeaderProps, history_button, opens};
 use crate::page::browser::platform;
 use crate::page::controls::transport::{TransportProps, run_sections};
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
+use crate::page::state::arrangement::Arrangement;
 use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, PageAction, PageState, PlaybackAction, Theme};
 use crate::page::widgets::icons::{Icon, icon};

@@ -3,7 +3,6 @@
 use super::dock::shows_dock;
 use super::flow::can_ask_why;
 use super::regions::has_part;
-use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question};
@@ -78,7 +77,7 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             }
             if is_luck {
                 <small>{PreviewWords::of(page.lang).luck_about}</small>
-            } else if let Some(rule) = inquiry.chain().filter(|_| !platform::is_embedded()).and_then(|chain| writer.rule(chain, view)) {
+            } else if let Some(rule) = inquiry.chain().filter(|_| page.offer().shows_outcomes).and_then(|chain| writer.rule(chain, view)) {
                 <small>
                     {rule.text}{" "}
                     <a href={format!("#course/{}", rule.lesson.id)}>{fill(ChainLabels::of(page.lang).lesson, &[("number", &rule.lesson.number)])}</a>

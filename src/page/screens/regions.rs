@@ -50,7 +50,7 @@ pub struct Regions {
 }
 
 #[hook]
-pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool) -> Regions {
+pub fn use_regions(controller: &RunController, page: &PageState) -> Regions {
     use_title(page);
     use_look_ahead(controller, page.shown.status.history_version);
     use_settled_clock(controller, page);
@@ -58,7 +58,7 @@ pub fn use_regions(controller: &RunController, page: &PageState, read_only: bool
         controller: controller.clone(),
         debounced: use_debounced_run(&page.shown),
         digest: use_digest(controller, page),
-        read_only: read_only || page.is_watch_only(),
+        read_only: !page.offer().changes_run,
         on_select: use_callback(controller.clone(), |selection, controller| controller.select(selection)),
         on_command: use_callback(controller.clone(), |command, controller| controller.command(command)),
         on_arm: use_callback(controller.clone(), |tool, controller| controller.dispatch(WorkbenchAction::Arm(tool))),
@@ -95,8 +95,7 @@ impl Regions {
     }
 
     pub fn with_tools(&self, page: &PageState, hint: Option<AttrValue>, picture: Html) -> Html {
-        // The course has undo in its bar.
-        let undo = (hint.is_some() && page.screen == Screen::Playground).then(|| {
+        let undo = (hint.is_some() && page.offer().has_undo_tool).then(|| {
             let face = html! { <>{icon(Icon::Undo)}{ToolWords::of(page.lang).undo}</> };
             history_button(&HeaderProps::new(&self.controller, page), true, "undo-tool", face)
         });
@@ -140,7 +139,7 @@ impl Regions {
                 if let Some((tour, question)) = asking {
                     {part::questions(|| html! { <Candidates controller={controller.clone()} {tour} {question} /> })}
                 }
-                if let Some(tour) = shown.tour.clone().filter(|tour| tour.awaited_move().is_some() && page.editor.is_none()) {
+                if let Some(tour) = shown.tour.clone().filter(|tour| tour.awaited_move().is_some() && page.offer().shows_prompts) {
                     {part::questions(|| html! { <guide::MoveRings controller={controller.clone()} {tour} /> })}
                 }
                 <TermTip lang={page.lang} revision={shown.revision} />
@@ -154,7 +153,7 @@ impl Regions {
         let (controller, shown) = (&self.controller, &page.shown);
         // An exercise begins after the run's questions.
         let is_touring = shown.is_detour() || shown.tour.as_ref().is_some_and(|tour| !tour.is_at_last_stop());
-        let is_exercise = !is_touring && controller.is_exercise();
+        let is_exercise = !is_touring && page.offer().shows_exercise;
         let exercise = || {
             html! {
                 <ExercisePanel controller={controller.clone()} shown={shown.clone()} lang={page.lang} read_only={self.read_only}

@@ -79,6 +79,7 @@ impl AppState {
     pub fn update(&mut self, action: Action, conditions: Conditions) -> Vec<PageEffect> {
         self.conditions = conditions;
         self.apply(action);
+        debug_assert!(conditions.loaded.contains(self.page.offer().parts), "{:?}", self.page.situation());
         std::mem::take(&mut self.effects)
     }
 

@@ -53,12 +53,6 @@ pub struct Stretch {
 }
 
 impl Embed {
-    /// Whether the bug lab is available. The lab needs the Check dialog, which only editable frames with full controls
-    /// offer.
-    pub fn has_lab(self) -> bool {
-        self.controls == Controls::Full && !self.read_only
-    }
-
     /// Reads the query string. An unknown value is ignored, and `warn` gets a sentence about it.
     pub fn from_parameters(parameter: &dyn Fn(&str) -> Option<String>, warn: &dyn Fn(String)) -> Self {
         let read = |name: &str| {

@@ -8,6 +8,8 @@
 //! | --- | --- |
 //! | `run` | which session is open, and what commands, undo and branches do to it |
 //! | `playback` | where the cursor goes, how fast time passes, and when playback pauses |
+//! | `offer` | what the reader may see and do in a frame, a lesson, an exercise and so on |
+//! | `arrangement` | which pictures fit the run, the window and the reader's choice |
 //! | `workbench` | which panels are open, and which tool is armed |
 //! | `editing`, `why` | what an edit in the flow does, and which chain is open |
 //! | `tour` | where a run with questions stops, and what an answer leads to |
@@ -20,6 +22,7 @@
 //! Components draw the [`PageState`], and see nothing else.
 
 mod app_state;
+pub mod arrangement;
 pub mod checks;
 mod editing;
 pub mod editor;
@@ -30,6 +33,7 @@ pub mod import;
 pub mod library;
 pub mod live;
 pub mod model;
+pub mod offer;
 mod page_state;
 pub mod parts;
 pub mod playback;

@@ -2,9 +2,10 @@
 
 use super::checks::{CheckEntry, CheckState};
 use super::editor::Editor;
-use super::embed::Stretch;
+use super::embed::{Embed, Stretch};
 use super::library::LibraryReport;
 use super::model::{HistoryHandle, Selection, Shared, Tool};
+use super::offer::Task;
 use super::playback::speeds::{AIMING_SPEED, NORMAL_SPEED, SPEEDS};
 use super::playback::tempo::Tempo;
 use super::route::{CourseScreen, Screen};
@@ -99,6 +100,15 @@ pub struct RunMetadata {
     pub is_live: bool,
 }
 
+impl RunMetadata {
+    pub(crate) fn of(scenario: &Scenario, run: u32) -> Self {
+        let captioned = scenario.body.iter().any(|item| item.what.caption().is_some());
+        let is_live = !captioned && super::live::is_live(scenario);
+        let has_sites = scenario.settings.extra().sites.is_some();
+        Self { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned, has_sites, is_live }
+    }
+}
+
 /// The state of a run relative to its scenario.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct ScenarioStatus {
@@ -112,6 +122,7 @@ pub struct ScenarioStatus {
     pub departure: Option<Departure>,
     /// The results of the expectations reached so far.
     pub tally: ExpectationCounts,
+    pub task: Task,
 }
 
 impl ScenarioStatus {
@@ -304,6 +315,8 @@ impl Theme {
 #[derive(Clone, PartialEq)]
 pub struct PageState {
     pub screen: Screen,
+    /// Present in a frame.
+    pub embed: Option<Embed>,
     /// How often the course or *Plan a cluster* has opened a screen, and the fragment that opened the last one.
     pub(crate) opened: (u32, Rc<str>),
     pub shown: Rc<DisplayedRun>,
@@ -348,6 +361,7 @@ impl PageState {
     pub fn new(shown: Rc<DisplayedRun>, lang: Lang, theme: Theme) -> Self {
         Self {
             screen: Screen::Playground,
+            embed: None,
             opened: Default::default(),
             shown,
             forecast: None,
@@ -384,11 +398,6 @@ impl PageState {
     pub fn speed_factor(&self) -> f64 {
         let (times, over) = SPEEDS[self.actual_speed()];
         f64::from(times) / f64::from(over)
-    }
-
-    /// Whether the run is a lesson or a detour, whose texts would not fit a changed run.
-    pub fn is_watch_only(&self) -> bool {
-        self.screen.narrated().is_some() || self.shown.is_detour()
     }
 
     /// Returns the fragment of the practice card whose run is open.

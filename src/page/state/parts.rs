@@ -2,6 +2,7 @@
 //!
 //! An action that lacks a part waits for it, while the open run stays usable. So whatever the page shows has its parts.
 
+use super::arrangement::Arrangement;
 use super::embed::{FrameView, requested_scenario};
 use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
@@ -81,11 +82,14 @@ impl PartSet {
 
     /// Returns `None` if the link is broken. Only the gallery knows what a short address needs.
     fn of_link(link: &str, loaded: Self) -> Option<Self> {
-        let gallery = Self::of([Part::Gallery]);
+        Self::of_linked_scenario(link, loaded, &Self::of_scenario)
+    }
+
+    fn of_linked_scenario(link: &str, loaded: Self, needs: &dyn Fn(&Scenario) -> Self) -> Option<Self> {
         match ShortAddress::find(link) {
-            Some(_) if !loaded.contains(gallery) => Some(gallery),
-            Some(address) => address.scenario().ok().map(|scenario| Self::of_scenario(&scenario)),
-            None => link::decode(link).ok().map(|link| Self::of_scenario(&link.scenario)),
+            Some(_) if !loaded.has(Part::Gallery) => Some(Self::of([Part::Gallery])),
+            Some(address) => address.scenario().ok().map(|scenario| needs(&scenario)),
+            None => link::decode(link).ok().map(|link| needs(&link.scenario)),
         }
     }
 
@@ -98,8 +102,8 @@ impl PartSet {
     }
 
     /// Returns the parts of the first link that works, or else those of the first scenario.
-    fn of_first_link<'a>(links: impl IntoIterator<Item = Option<&'a String>>, loaded: Self) -> Self {
-        let parts = links.into_iter().flatten().find_map(|link| Self::of_link(link, loaded));
+    fn of_first_link(links: &[Option<&String>], loaded: Self, needs: &dyn Fn(&Scenario) -> Self) -> Self {
+        let parts = links.iter().flatten().find_map(|link| Self::of_linked_scenario(link, loaded, needs));
         parts.unwrap_or_else(|| Self::of_protocol(ProtocolName::default()))
     }
 
@@ -157,8 +161,12 @@ impl PartSet {
     pub fn missing_at_start(startup: &Startup, loaded: Self) -> Self {
         let Startup { visit, last, embed, expected, .. } = startup;
         let saved = visit.saved_run.as_ref().map(|run| &run.link);
-        let run =
-            || Self::of_first_link([saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)], loaded);
+        let links = [saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)];
+        let run = || Self::of_first_link(&links, loaded, &Self::of_scenario);
+        let with_picture = |scenario: &Scenario| {
+            let has_flow = Arrangement::opens_with_flow(scenario, startup.panels, startup.is_wide);
+            Self::of_scenario(scenario) | Self::of([Part::Flow]).when(has_flow)
+        };
         // The flow shows what the sender of a link has done.
         let greets =
             || visit.entry.link.iter().flat_map(|it| link::decode(it)).any(|link| link.by_hand.contains(&true));
@@ -166,7 +174,7 @@ impl PartSet {
             (None, _) => {
                 Self::of([Part::Page])
                     | Self::of_screen(visit, loaded).unwrap_or_else(|| {
-                        run()
+                        Self::of_first_link(&links, loaded, &with_picture)
                             | Self::of([Part::Gallery])
                             | Self::of([Part::Flow]).when(greets())
                             | Self::of([Part::Panels]).when(startup.panels.why)
@@ -219,8 +227,9 @@ impl AppState {
             Action::Route(RouteAction::Navigated(visit)) => {
                 let screen = (!self.route.is_embedded).then(|| PartSet::of_screen(visit, self.conditions.loaded));
                 let link = visit.saved_run.as_ref().map(|run| &run.link).or(visit.entry.link.as_ref());
-                screen.flatten().unwrap_or_else(|| PartSet::of_first_link([link], self.conditions.loaded) | playground)
-                    | PartSet::of_stuck_code(visit)
+                screen.flatten().unwrap_or_else(|| {
+                    PartSet::of_first_link(&[link], self.conditions.loaded, &PartSet::of_scenario) | playground
+                }) | PartSet::of_stuck_code(visit)
             }
             Action::Route(RouteAction::JustPlay) => PartSet::of_protocol(ProtocolName::default()) | playground,
             Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {

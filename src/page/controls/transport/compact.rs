@@ -37,7 +37,7 @@ fn more(props: &TransportProps, embed: Embed, views: Option<Html>) -> Html {
             if embed.controls == Controls::Full && props.shown.view.branches.len() > 1 {
                 <details><summary>{words.branches}</summary>{branches::panel(props)}</details>
             }
-            if embed.has_lab() && !props.read_only {
+            if props.has_lab {
                 <details><summary>{words.faults}</summary>{faults::panel(props)}</details>
                 <button type="button" class="menu-item" data-closes="" aria-haspopup="dialog" title={words.check_title} onclick={check}>
                     {words.check}

@@ -38,7 +38,7 @@ pub struct TransportProps {
     pub lang: Lang,
     /// The course has only the playback controls, and the Branches menu once there is an earlier attempt to return to.
     in_course: bool,
-    read_only: bool,
+    has_lab: bool,
     end: Option<Moment>,
     axis: Option<Shared<TimeScale>>,
     hides_rest: bool,
@@ -47,16 +47,15 @@ pub struct TransportProps {
 impl TransportProps {
     pub fn new(controller: &RunController, page: &PageState) -> Self {
         let (playing, speed, lang) = (page.playing, page.actual_speed(), page.lang);
-        let (in_course, read_only, end) = (page.screen.in_course().is_some(), page.is_watch_only(), page.stretch.end);
         Self {
             controller: controller.clone(),
             shown: page.shown.clone(),
             playing,
             speed,
             lang,
-            in_course,
-            read_only,
-            end,
+            in_course: page.screen.in_course().is_some(),
+            has_lab: page.offer().has_lab,
+            end: page.stretch.end,
             axis: page.workbench.axis.clone(),
             hides_rest: page.workbench.greeting.is_some(),
         }
@@ -91,7 +90,7 @@ pub fn run_sections(props: &TransportProps) -> Html {
     html! {
         <>
             <details><summary>{words.branches}{number}</summary>{branches::panel(props)}</details>
-            if !props.read_only {
+            if props.has_lab {
                 <details><summary>{words.faults}</summary>{faults::panel(props)}</details>
             }
         </>

@@ -104,7 +104,8 @@ fn use_marks(props: &ScrubberProps, outline: &Shared<Outline>, width: Option<f64
     let secrets = Secrets {
         question: shown.tour.as_ref().and_then(|tour| Some(tour.stops[tour.first_open_question()?].moment)),
         played: controller
-            .is_exercise()
+            .offer()
+            .shows_exercise
             .then_some(shown.view.event_count)
             .or(props.hides_rest.then_some(shown.view.position)),
         captions: shown.status.has_other_rules(),

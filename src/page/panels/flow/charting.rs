@@ -81,7 +81,7 @@ fn chart_options(props: &FlowProps, unfolded: &[Range<u64>]) -> ChartOptions {
     let mut options = ChartOptions::new(view, events_around(middle, run.event_count), *lang);
     options.end_tick = if options.events.end == run.event_count { run.end_tick } else { 0 };
     options.hides_rest = run.hides_rest;
-    options.hides_choices = props.hides_choices;
+    options.hides_choices = props.offer.hides_choices;
     options.has_grips = run.previewer.is_some() && props.board.is_none();
     options.events.start = options.events.start.max(run.first_event.min(options.events.end));
     if let Some(board) = &props.board {

@@ -25,9 +25,9 @@ pub(crate) use card::loss_preview;
 
 use super::stage::figure::render_shapes;
 use crate::page::browser::clock::DisplayClock;
-use crate::page::browser::{loader, platform};
+use crate::page::browser::loader;
 use crate::page::state::model::{HistoryHandle, Selection, Shared, Tool};
-use crate::page::state::parts::PartSet;
+use crate::page::state::offer::FlowOffer;
 use crate::page::state::why::Inquiry;
 use hand::{Abilities, Hand};
 use layers::{Overlay, Sheet, canvas};
@@ -126,9 +126,8 @@ pub(crate) struct FlowProps {
     pub selection: Option<Selection>,
     pub clock: DisplayClock,
     pub on_request: Callback<Request>,
-    /// Whether the user may give commands, even if the run cannot be edited.
     #[prop_or_default]
-    pub takes_commands: bool,
+    pub offer: FlowOffer,
     #[prop_or_default]
     pub is_playing: bool,
     #[prop_or_default]
@@ -150,10 +149,6 @@ pub(crate) struct FlowProps {
     /// Present in an exercise. Returns the moves on a node or a message at a tick.
     #[prop_or_default]
     pub moves: Option<Callback<(Selection, u64), Vec<Move>>>,
-    #[prop_or_default]
-    pub hides_cursor: bool,
-    #[prop_or_default]
-    pub hides_choices: bool,
     /// The command that a `prompt` leaves to the learner.
     #[prop_or_default]
     pub invited: Option<Command>,
@@ -175,7 +170,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let previewer = props.run.previewer.as_ref().filter(|_| !is_busy);
     let abilities = Abilities {
         edits: previewer.is_some(),
-        commands: props.takes_commands,
+        commands: props.offer.takes_commands,
         asks: props.inquiry.is_some() && !is_busy && props.board.is_none(),
         tool: props.tool,
         left: props.board.as_ref().map(|board| board.left),
@@ -213,7 +208,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let position = if props.has_cursor() { props.view.position } else { usize::MAX };
     let numbered = props.chain().map_or(props.numbered.clone(), |_| Rc::default());
     let is_docked =
-        props.inquiry.is_some() && props.takes_commands && !layout.frame.is_vertical && !platform::is_embedded();
+        props.inquiry.is_some() && props.offer.takes_commands && !layout.frame.is_vertical && !props.offer.is_in_frame;
     // The listeners stay with their elements, so the children below must keep their number.
     let class = classes!("flow", look(props, &layout), hand.borrow().class(), is_busy.then_some("is-busy"));
     html! {
@@ -272,7 +267,7 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
     let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
     classes!(
         shape,
-        (is_over || props.board.is_some() || props.hides_cursor).then_some("is-over"),
+        (is_over || props.board.is_some() || props.offer.hides_cursor).then_some("is-over"),
         props.chain().map(|_| "is-explaining")
     )
 }
@@ -283,7 +278,7 @@ impl FlowProps {
     }
 
     fn has_cursor(&self) -> bool {
-        self.chain().is_none() && self.board.is_none() && !self.hides_cursor
+        self.chain().is_none() && self.board.is_none() && !self.offer.hides_cursor
     }
 }
 
@@ -320,7 +315,7 @@ fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
 fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
     let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
     let is_about_edit = props.board.is_some()
-        || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some() && !platform::is_embedded());
+        || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some() && !props.offer.is_in_frame);
     let chain = props.chain().cloned();
     let revealed = use_mut_ref(|| None);
     let viewport = viewport.clone();

@@ -45,9 +45,6 @@ pub(crate) trait PageHooks: Names {
     /// Whether a step without a caption gets a sentence, even in a run that has no captions at all.
     const COMMENTS_EVERY_STEP: bool = false;
 
-    /// Whether the panel below the stage is open at first. For a log, the trays already show its end.
-    const OPENS_PANEL: bool = false;
-
     /// The bounds that *Check* opens with, unless a search of two requests within the default bounds can finish.
     const FIRST_BOUNDS: Option<FirstBounds> = None;
 

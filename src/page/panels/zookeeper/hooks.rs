@@ -23,8 +23,6 @@ impl PageHooks for ZooKeeper {
         ToolWords::of(lang).tree
     }
 
-    const OPENS_PANEL: bool = true;
-
     fn mistake_groups(lang: Lang) -> Vec<MistakeGroup> {
         use Variant::*;
         let words = LabDialogWords::of(lang);

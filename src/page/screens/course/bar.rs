@@ -2,9 +2,9 @@
 
 use super::reading::subtitle;
 use crate::page::effects::RunController;
-use crate::page::screens::arrangement::Arrangement;
 use crate::page::screens::header::{HeaderProps, undo_buttons};
 use crate::page::screens::lecture::lecture_button;
+use crate::page::state::arrangement::Arrangement;
 use crate::page::state::route::{CourseScreen, Link, Screen};
 use crate::page::state::{PageAction, PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};

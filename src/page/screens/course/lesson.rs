@@ -41,7 +41,9 @@ pub fn LessonNarrator(props: &LessonProps) -> Html {
 #[hook]
 fn use_chain_of_verdict(props: &LessonProps) -> Html {
     let LessonProps { controller, page, tour, screen } = props;
-    let is_at_verdict = matches!(tour.stop().kind, StopKind::Verdict(_)) && !tour.is_travelling() && !page.lecture;
+    let is_at_verdict = matches!(tour.stop().kind, StopKind::Verdict(_))
+        && !tour.is_travelling()
+        && page.offer().opens_chain_of_verdict;
     let flow = screen.lesson_flow().filter(|_| is_at_verdict && page.shown.view.moment == tour.stop().rest);
     // Each change of the display closes the chain.
     use_effect_with((controller.clone(), flow, page.shown.revision), |(controller, flow, _)| {

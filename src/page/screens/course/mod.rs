@@ -9,11 +9,11 @@ pub use bar::{language_button, play_button, site_bar};
 pub use lesson::{on_key, takeaway};
 pub use reading::{DATA_VIEWER, screen_list};
 
-use super::arrangement::Arrangement;
 use super::exercise::ExercisePanel;
 use super::header::HeaderProps;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
+use crate::page::state::arrangement::Arrangement;
 use crate::page::state::route::{CourseScreen, Link};
 use crate::page::state::{EditorAction, PageState};
 use lesson::LessonNarrator;

@@ -70,7 +70,7 @@ pub fn open_dialog(controller: &RunController, page: &PageState) -> Html {
             let for_mistake = *dialog == Dialog::CheckMistake;
             html! { <check::CheckDialog checks={page.checks.clone()} {for_mistake} dialog={props} /> }
         }),
-        Dialog::NewRun | Dialog::Lab | Dialog::Editor if controller.is_exercise() => part::tools(|| {
+        Dialog::NewRun | Dialog::Lab | Dialog::Editor if page.offer().shows_exercise => part::tools(|| {
             let (lang, on_close) = (page.lang, props.on_close.clone());
             html! { <LeaveExercise {lang} {on_close}>{tool(dialog, props, page)}</LeaveExercise> }
         }),
@@ -82,7 +82,7 @@ fn tool(dialog: &Dialog, props: DialogProps, page: &PageState) -> Html {
     match dialog {
         Dialog::Gallery => html! { <gallery::Gallery report={page.library_report.clone()} dialog={props} /> },
         Dialog::NewRun => html! { <new_run::NewRun ..props /> },
-        Dialog::Editor if props.controller.is_exercise() => html! { <OpenEditor ..props /> },
+        Dialog::Editor if page.offer().shows_exercise => html! { <OpenEditor ..props /> },
         Dialog::Editor => reveal_dialog(&props),
         Dialog::Lab => html! { <lab::LabDialog ..props /> },
         Dialog::Share => html! { <share::ShareDialog ..props /> },

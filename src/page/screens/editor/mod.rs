@@ -47,7 +47,7 @@ fn close_button(controller: &RunController, lang: Lang) -> Html {
 fn open(controller: &RunController, form: Option<Form>) {
     let page = controller.page();
     let has_open_question = page.shown.tour.as_ref().is_some_and(|tour| tour.first_open_question().is_some());
-    if page.editor.is_none() && !controller.is_authored() && (controller.is_exercise() || has_open_question) {
+    if page.editor.is_none() && !controller.is_authored() && (page.offer().shows_exercise || has_open_question) {
         controller.open_dialog(Dialog::Editor);
     } else {
         controller.open_editor(form);
@@ -89,8 +89,7 @@ pub fn editor_pane(controller: &RunController, page: &PageState, editor: &Rc<Edi
 
 /// Renders the section of a menu that adds something at the cursor. Learners don't get it.
 pub fn add_section(controller: &RunController, page: &PageState) -> Option<Html> {
-    let is_learning = page.editor.is_none() && controller.is_exercise();
-    (!is_learning && !page.is_watch_only()).then(|| {
+    page.offer().adds_lines.then(|| {
         html! { <details><summary>{EditorLabels::of(page.lang).add}</summary>{additions(controller, page.lang, "menu-item")}</details> }
     })
 }

@@ -44,10 +44,11 @@ pub struct FrameProps {
 #[component]
 pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let (controller, page) = use_playground(Some(embed));
-    use_keyboard(&controller, &page, embed.read_only, embed.has_lab());
+    use_keyboard(&controller, &page);
     use_view_warning(embed.show, &page);
-    let (regions, chosen) = (use_regions(&controller, &page, embed.read_only), use_state_eq(|| embed.show));
-    let is_puzzle = controller.read(Session::has_puzzle);
+    let regions = use_regions(&controller, &page);
+    let chosen = use_state_eq(|| embed.show);
+    let is_puzzle = page.offer().shows_puzzle;
     let opening = use_opening_chain(&controller, &page, embed);
     use_authors_chain(&controller, &page, opening);
     let has_chain = page.workbench.inquiry.chain().is_some() && !is_puzzle;
@@ -73,7 +74,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     html! {
         <div class="app frame" data-digest={regions.digest.clone()} data-opens={embed.show.word()}>
             <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
-                {title::title(&controller, &page, embed, views.clone())}
+                {title::title(&controller, &page, views.clone())}
                 if is_puzzle {
                     {puzzle(&regions, &page)}
                 } else {
@@ -156,7 +157,7 @@ fn controls(controller: &RunController, page: &PageState, embed: Embed, views: O
 fn lead(controller: &RunController, page: &PageState) -> Option<Html> {
     let shown = &page.shown;
     let is_over = match &shown.tour {
-        Some(tour) if tour.stop().kind == StopKind::End => !controller.is_exercise(),
+        Some(tour) if tour.stop().kind == StopKind::End => !page.offer().shows_exercise,
         Some(_) => page.rest == Some(PauseReason::Over) && page.stretch.end.is_some(),
         None => page.rest == Some(PauseReason::Over),
     };
@@ -166,7 +167,7 @@ fn lead(controller: &RunController, page: &PageState) -> Option<Html> {
             (Icon::Replay, (FrameWords::of(page.lang).again, Some(controller.callback(RunController::play_again))))
         }
         Some(tour) => (Icon::Arrow, part::questions(|| way_on(controller, page.lang, tour))),
-        None if shown.facts.captioned && controller.pauses_at_captions() && !controller.is_exercise() => {
+        None if shown.facts.captioned && controller.pauses_at_captions() && !page.offer().shows_exercise => {
             (Icon::Arrow, (GuideWords::of(page.lang).go_on, Some(go_on)))
         }
         None => return None,

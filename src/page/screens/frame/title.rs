@@ -4,7 +4,7 @@ use crate::page::controls::verdict;
 use crate::page::controls::whole_page::WholePageLink;
 use crate::page::effects::RunController;
 use crate::page::screens::regions::active_lab_chips;
-use crate::page::state::embed::{Embed, FrameView};
+use crate::page::state::embed::FrameView;
 use crate::page::state::{Dialog, PageState, TourAction};
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_presentation::i18n::Lang;
@@ -16,7 +16,7 @@ use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_presentation::i18n::verdict::VerdictWords;
 use yew::{Callback, Html, html};
 
-pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: Option<Html>) -> Html {
+pub fn title(controller: &RunController, page: &PageState, views: Option<Html>) -> Html {
     let (lang, shown) = (page.lang, &page.shown);
     let protocol = protocol_title(lang, shown.view.protocol);
     let (title, full_screen) = (bilingual(lang, &shown.facts.title), FrameWords::of(lang).full_screen);
@@ -27,7 +27,7 @@ pub fn title(controller: &RunController, page: &PageState, embed: Embed, views: 
             if title.is_some() {
                 <span class="chip frame-protocol">{protocol}</span>
             }
-            {active_lab_chips(shown, lang, embed.has_lab().then_some(controller))}
+            {active_lab_chips(shown, lang, page.offer().has_lab.then_some(controller))}
             {alert(controller, page)}
             <span class="grow"></span>
             {views}

@@ -39,7 +39,7 @@ pub fn is_changed(controller: &RunController, page: &PageState) -> bool {
 /// An exercise has buttons of its own.
 fn way_back(controller: &RunController, page: &PageState) -> Option<Html> {
     let to_author = controller.callback(|controller| controller.dispatch(PlaybackAction::ToAuthorsRun));
-    (is_changed(controller, page) && !controller.is_exercise()).then(|| {
+    (is_changed(controller, page) && !page.offer().shows_exercise).then(|| {
         html! {
             <div class="frame-way-back">
                 <button type="button" class="button" onclick={controller.callback(RunController::undo)}>{ShellLabels::of(page.lang).undo}</button>

@@ -42,7 +42,7 @@ pub fn end_of_run_notice(controller: &RunController, page: &PageState) -> Html {
         };
     }
     let has_own_ending = page.screen.in_course().is_some() || shown.facts.is_live;
-    if page.rest != Some(PauseReason::Over) || has_own_ending || page.editor.is_some() {
+    if page.rest != Some(PauseReason::Over) || has_own_ending || !page.offer().shows_results {
         return Html::default();
     }
     let checks = did_no_harm(shown);

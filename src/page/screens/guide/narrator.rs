@@ -148,7 +148,7 @@ fn stop_content(props: &NarratorProps) -> Html {
                     <>{verdict(controller, lang, tour, question, caption.map(paragraph))}{props.chain.clone()}</>
                 },
                 (StopKind::End, Some(ending)) => ending.content.clone(),
-                (StopKind::End, None) if page.editor.is_some() => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
+                (StopKind::End, None) if !page.offer().shows_results => html! { <p class="dim">{EditorWords::of(lang).score_here}</p> },
                 (StopKind::End, None) => score(controller, lang, tour),
                 (StopKind::Caption | StopKind::Move, _) if caption.is_none() => html! {
                     {commentary(controller, page)}

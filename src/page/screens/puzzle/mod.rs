@@ -31,23 +31,19 @@ use yew::prelude::*;
 /// Renders the open run's puzzle. Its parts arrive with the run.
 pub fn puzzle(regions: &Regions, page: &PageState) -> Html {
     let controller = regions.controller.clone();
-    let read_only = regions.read_only;
     let run = page.shown.facts.run;
-    part::puzzles(
-        || html! { {for [html! { <PuzzleScreen key={run} {controller} page={page.clone()} {read_only} /> }]} },
-    )
+    part::puzzles(|| html! { {for [html! { <PuzzleScreen key={run} {controller} page={page.clone()} /> }]} })
 }
 
 #[derive(Properties, PartialEq)]
 struct PuzzleProps {
     controller: RunController,
     page: PageState,
-    read_only: bool,
 }
 
 #[component]
 fn PuzzleScreen(props: &PuzzleProps) -> Html {
-    let PuzzleProps { controller, page, .. } = props;
+    let PuzzleProps { controller, page } = props;
     let version = page.shown.status.history_version;
     let played = use_memo(version, |_| controller.read(|run| (Shared::from(run.outline()), run.puzzle())));
     let (outline, puzzle) = &*played;
@@ -71,7 +67,7 @@ fn PuzzleScreen(props: &PuzzleProps) -> Html {
                 {rules(page)}
             }
             <status::Status controller={controller.clone()} {is_late} {puzzle} {coach} screen={page.screen.in_course()} lang={page.lang}
-                read_only={props.read_only} {version} />
+                read_only={!page.offer().changes_run} {version} />
         </div>
     }
 }
@@ -106,9 +102,10 @@ fn rules(page: &PageState) -> Html {
 
 #[hook]
 fn use_flow(props: &PuzzleProps, outline: &Shared<Outline>, puzzle: &PuzzleView, coach: &Coach) -> Html {
-    let PuzzleProps { controller, page, read_only } = props;
-    let run = use_memo((outline.clone(), *read_only), |(outline, read_only)| {
-        let previewer = controller.read(Session::previewer).filter(|_| !read_only).map(Shared::from);
+    let PuzzleProps { controller, page } = props;
+    let offer = page.offer();
+    let run = use_memo((outline.clone(), offer.changes_run), |(outline, changes_run)| {
+        let previewer = controller.read(Session::previewer).filter(|_| *changes_run).map(Shared::from);
         with_future(outline, None).map(|run| FlowRun { previewer, ..run })
     });
     let on_request = use_callback(controller.clone(), |request, controller| {
@@ -132,6 +129,6 @@ fn use_flow(props: &PuzzleProps, outline: &Shared<Outline>, puzzle: &PuzzleView,
     let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());
     html! {
         <FlowPicture {run} view={page.shown.view.clone()} lang={page.lang} selection={None} clock={controller.clock()} {on_request}
-            takes_commands={!read_only} inquiry={page.workbench.inquiry.clone()} {pending_edit} {board} />
+            offer={offer.flow} inquiry={page.workbench.inquiry.clone()} {pending_edit} {board} />
     }
 }

@@ -28,7 +28,7 @@ use std::rc::Rc;
 impl AppState {
     /// Returns the state with which the page starts, and the effects that complete the start.
     pub fn start(startup: Startup, conditions: Conditions) -> (Self, Vec<PageEffect>) {
-        let Startup { visit, last, embed, expected, lang, theme, pause_at_captions, panels } = startup;
+        let Startup { visit, last, embed, expected, lang, theme, pause_at_captions, panels, .. } = startup;
         let is_embedded = embed.is_some();
         let screen = screen_of(&visit, is_embedded);
         let (restored, problem) = if screen.has_own_address() { (None, None) } else { restore_run(&visit, last) };
@@ -41,6 +41,7 @@ impl AppState {
         let mut page = PageState::new(Rc::new(run.display_at_start(source.is_none(), has_gallery)), lang, theme);
         page.screen = if problem.is_some() { Screen::Playground } else { screen };
         (page.pause_at_captions, page.workbench.panels) = (pause_at_captions, panels);
+        page.embed = embed;
         if let Some(embed) = embed {
             (page.stretch, page.speed) = (embed.stretch, embed.speed);
         }

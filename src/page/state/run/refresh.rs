@@ -1,7 +1,8 @@
 //! Turns the session into the [`DisplayedRun`] that components draw.
 
-use super::views::{metadata_of, views_at_cursor, with_comparison, without_stray_messages};
+use super::views::{views_at_cursor, with_comparison, without_stray_messages};
 use super::{OpenRun, status};
+use crate::page::state::RunMetadata;
 use crate::page::state::model::HistoryHandle;
 use crate::page::state::playback::tempo::Tempo;
 use crate::page::state::tour::Tour;
@@ -57,7 +58,7 @@ impl OpenRun {
             history: HistoryHandle::new(self.session.clone(), self.stamp),
             beside: None,
             tour: None,
-            facts: Rc::new(metadata_of(&session, self.id)),
+            facts: Rc::new(RunMetadata::of(session.scenario(), self.id)),
             status,
             tempo: Tempo::EVEN,
             revision: 0,
@@ -92,7 +93,11 @@ impl OpenRun {
             history: HistoryHandle::new(self.session.clone(), self.stamp),
             beside: None,
             tour,
-            facts: if old.facts.run == self.id { old.facts.clone() } else { Rc::new(metadata_of(&session, self.id)) },
+            facts: if old.facts.run == self.id {
+                old.facts.clone()
+            } else {
+                Rc::new(RunMetadata::of(session.scenario(), self.id))
+            },
             status,
             tempo: Tempo::EVEN,
             revision: old.revision + 1,

@@ -1,5 +1,6 @@
 //! Computes the [`ScenarioStatus`] of a run: whether it has ended, how it was changed, and which expectations hold.
 
+use crate::page::state::offer::Task;
 use crate::page::state::{Departure, ExpectationCounts, ScenarioStatus};
 use paxos_engine::node::Quorums;
 use paxos_session::scenario::{Bilingual, Scenario, Settings, gallery, parse};
@@ -23,6 +24,7 @@ pub(crate) fn after_edit(
         commanded: session.has_manual_commands(),
         departure: departure_from(session, original).or(from_lab.then_some(Departure::Lab)),
         tally: ExpectationCounts::of(session),
+        task: Task::of(session.scenario(), session.has_puzzle()),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::page::state::history_source::{ComparisonHistory, RunningSession};
 use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
-use crate::page::state::{DisplayedComparison, DisplayedRun, RunMetadata};
+use crate::page::state::{DisplayedComparison, DisplayedRun};
 use paxos_engine::sim::{Command, MessageName};
 use paxos_presentation::drawing::stage::protocol::hides_stray_messages;
 use paxos_session::scenario::{Assertion, ScriptLine, Statement};
@@ -89,12 +89,4 @@ pub(crate) fn without_stray_messages(session: &Session, view: Shared<View>) -> S
     let first_fresh = session.history().sent_before(view.position.saturating_sub(1));
     tidy.messages.retain(|message| message.id as usize >= first_fresh || is_named(&message.name));
     Shared::new(tidy)
-}
-
-pub(crate) fn metadata_of(session: &Session, run: u32) -> RunMetadata {
-    let scenario = session.scenario();
-    let captioned = scenario.body.iter().any(|item| item.what.caption().is_some());
-    let is_live = !captioned && crate::page::state::live::is_live(scenario);
-    let has_sites = scenario.settings.extra().sites.is_some();
-    RunMetadata { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned, has_sites, is_live }
 }

@@ -140,6 +140,8 @@ pub struct Startup {
     pub theme: Theme,
     pub pause_at_captions: bool,
     pub panels: super::workbench::Panels,
+    /// Whether the window has room for two pictures.
+    pub is_wide: bool,
 }
 
 pub struct Store {
@@ -171,6 +173,7 @@ impl Store {
             theme: embed.map_or_else(|| settings::theme(storage), |embed| embed.theme),
             pause_at_captions: waits_for_reader && settings::pauses_at_captions(storage),
             panels: settings::panels(storage),
+            is_wide: false,
         }
     }
 

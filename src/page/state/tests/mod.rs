@@ -10,6 +10,7 @@ mod exercise;
 mod frame;
 mod library;
 mod live;
+mod offers;
 mod parts;
 mod playback;
 mod route;

@@ -5,8 +5,11 @@ use super::storage::MemoryStorage;
 use super::tab::Tab;
 use super::user::screen;
 use crate::page::state::embed::Embed;
+use crate::page::state::parts::PartSet;
 use crate::page::state::route::{CourseScreen, Screen};
+use crate::page::state::storage::Startup;
 use crate::page::state::{Dialog, PageAction, PlaybackAction, RunAction};
+use paxos_session::part::Part;
 use paxos_session::scenario::{gallery, parse};
 use paxos_session::{LinkOptions, Session};
 
@@ -46,6 +49,18 @@ fn an_address_loads_only_what_it_shows() {
     assert_eq!(parts(&Tab::open("#course/puzzle-figure-8")), "synod raft flow panels page questions course puzzles");
     assert_eq!(parts(&Tab::open("#course/search/lock")), "synod page gallery questions course contents");
     assert_eq!(parts(&Tab::open("#course/level-01-majority")), "script page gallery questions course editor runtime");
+}
+
+#[test]
+fn a_link_that_opens_in_the_flow_asks_for_it_together_with_its_protocol() {
+    let missing = |text: &str, is_wide| {
+        let startup = Startup { is_wide, ..Tab::open(&fragment(text)).store.startup(&[]) };
+        PartSet::missing_at_start(&startup, PartSet::of([Part::Page, Part::Gallery])).names().join(" ")
+    };
+    let busy = format!("{RAFT}\nclients 1\nload 3 pause 20");
+    assert_eq!(missing(&busy, true), "raft flow");
+    assert_eq!(missing(&busy, false), "raft");
+    assert_eq!(missing(&format!("{busy}\ncaption \"Only the stage shows this.\""), true), "raft");
 }
 
 #[test]

@@ -209,7 +209,7 @@ fn a_wrong_answer_plays_beside_the_run_and_is_handed_in_despite_a_retry() {
     for stop in [StopKind::Divergence, StopKind::Harm] {
         tab.watch(TourAction::GoOn);
         assert_eq!(tab.stop(), stop);
-        assert!(tab.page().is_watch_only() && tab.page().looks_beside && tab.page().shown.beside.is_some());
+        assert!(!tab.page().offer().changes_run && tab.page().looks_beside && tab.page().shown.beside.is_some());
     }
     tab.watch(TourAction::Retry(0));
     assert!(tab.tour().awaits_answer() && !tab.page().looks_beside && tab.page().shown.beside.is_none());
@@ -227,5 +227,5 @@ fn a_detour_is_neither_saved_nor_kept_as_the_previous_run() {
     assert!(tab.new_tab("").page().shown.beside.is_none());
     tab.paste("paxos 1");
     tab.send(RunAction::BackToPrevious);
-    assert!(tab.page().shown.beside.is_none() && !tab.page().is_watch_only());
+    assert!(tab.page().shown.beside.is_none() && tab.page().offer().changes_run);
 }

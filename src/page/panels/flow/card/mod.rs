@@ -86,7 +86,8 @@ pub(super) fn use_card(
     prospect: Option<Prospect>,
 ) -> Option<Shared<Card>> {
     let drag = hand.dragged_tick().map(|tick| (tick, dragged.clone()));
-    let of = (hand.target, hand.grip, drag, layout.clone(), prospect, props.takes_commands, props.tool, props.lang);
+    let of =
+        (hand.target, hand.grip, drag, layout.clone(), prospect, props.offer.takes_commands, props.tool, props.lang);
     let card = use_memo(of, |(target, grip, drag, layout, prospect, ..)| {
         let writer = Writer { props, layout, grip: *grip, prospect, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
@@ -222,7 +223,7 @@ impl Writer<'_> {
         let mut buttons = Vec::new();
         if let Some(moves) = self.moves(Selection::Node(node), tick) {
             buttons = moves;
-        } else if self.props.takes_commands {
+        } else if self.props.offer.takes_commands {
             buttons.extend(state.up.then(|| tool(Icon::Plus, propose, Tool::Propose)));
             buttons.push(tool(Icon::Bolt, if state.up { words.crash_here } else { words.restart_here }, Tool::Crash));
             buttons.push(tool(
@@ -231,11 +232,13 @@ impl Writer<'_> {
                 Tool::Cut,
             ));
         }
-        if let (Output::Request(go), false) = (seek(self.layout, self.layout.place_of(tick)), self.props.hides_cursor) {
+        if let (Output::Request(go), false) =
+            (seek(self.layout, self.layout.place_of(tick)), self.props.offer.hides_cursor)
+        {
             buttons.push(CardButton { sign: Icon::Arrow, name: words.go_here.into(), request: go });
         }
         // A frame shows the flow in place of the stage, which has the node's menu.
-        if !platform::is_embedded() {
+        if !self.props.offer.is_in_frame {
             buttons.push(CardButton {
                 sign: Icon::More,
                 name: words.more.into(),

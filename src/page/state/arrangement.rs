@@ -1,0 +1,159 @@
+//! Decides which pictures and panels the whole page shows.
+
+use super::offer::{Place, Situation, Task};
+use super::route::CourseScreen;
+use super::workbench::{Panels, Picture};
+use super::{PageState, RunMetadata};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::course::Panel;
+use paxos_session::scenario::Scenario;
+
+const MAX_LANES_BELOW_STAGE: usize = 4;
+
+#[derive(Clone, Copy, PartialEq)]
+pub struct Arrangement {
+    pub picture: Picture,
+    pub why: bool,
+    pub log: bool,
+    pub has_transport: bool,
+    /// Whether the learner can choose between the stage and the flow on this screen of the course.
+    pub has_course_switch: bool,
+    /// The user's choice, on a screen that offers one.
+    pub chosen: Option<Panels>,
+    pub is_wide: bool,
+    /// Whether the flow has too many lanes to fit below the stage.
+    pub is_crowded: bool,
+    /// Whether the page is of no use until the flow has loaded. Below a stage, a place is kept for it instead.
+    pub waits_for_flow: bool,
+}
+
+/// What a run has to show.
+struct Contents<'a> {
+    facts: &'a RunMetadata,
+    protocol: ProtocolName,
+    lanes: usize,
+    has_log: bool,
+    has_chain: bool,
+    /// Whether it comes from a link with moves.
+    is_shared: bool,
+}
+
+impl Arrangement {
+    pub fn of(page: &PageState, is_wide: bool) -> Self {
+        let (shown, workbench) = (&page.shown, &page.workbench);
+        let contents = Contents {
+            facts: &shown.facts,
+            protocol: shown.view.protocol,
+            lanes: shown.view.nodes.len(),
+            has_log: shown.view.log.is_some(),
+            has_chain: workbench.inquiry.chain().is_some(),
+            is_shared: workbench.is_shared,
+        };
+        let situation = page.situation();
+        let bare = Self::bare(is_wide);
+        let mut arrangement = if situation.task == Task::Puzzle {
+            bare
+        } else if situation.offer().has_workbench {
+            bare.on_workbench(situation, &contents, workbench.panels)
+        } else {
+            bare.in_course(page, situation)
+        };
+        arrangement.has_transport &= page.screen.shows(Panel::Transport);
+        arrangement.waits_for_flow |= shown.facts.is_live;
+        arrangement
+    }
+
+    /// Whether the playground opens this scenario with a flow that it has to wait for.
+    pub fn opens_with_flow(scenario: &Scenario, chosen: Panels, is_wide: bool) -> bool {
+        let settings = &scenario.settings;
+        let task = Task::of(scenario, scenario.is_puzzle());
+        let situation = Situation { task, has_comparison: settings.beside.is_some(), ..Situation::default() };
+        let contents = Contents {
+            facts: &RunMetadata::of(scenario, 0),
+            protocol: settings.protocol,
+            lanes: usize::from(settings.node_count) + usize::from(settings.client_count),
+            has_log: settings.protocol.keeps_log(),
+            has_chain: false,
+            is_shared: false,
+        };
+        contents.facts.is_live || Self::bare(is_wide).on_workbench(situation, &contents, chosen).waits_for_flow
+    }
+
+    fn bare(is_wide: bool) -> Self {
+        Self {
+            picture: Picture::Stage,
+            why: false,
+            log: false,
+            has_transport: false,
+            has_course_switch: false,
+            chosen: None,
+            is_wide,
+            is_crowded: false,
+            waits_for_flow: false,
+        }
+    }
+
+    fn on_workbench(self, situation: Situation, contents: &Contents<'_>, chosen: Panels) -> Self {
+        let Situation { is_writing, has_comparison, is_of_card, .. } = situation;
+        let offer = situation.offer();
+        // The logs show where two runs differ, and what a practice card has shown. The trays show a log's end, but
+        // nothing of a tree.
+        let opens_log = has_comparison || is_of_card || contents.protocol.keeps_tree();
+        // With the stage and the flow, those panels would leave the flow too little room.
+        let opens_log = opens_log && !is_writing && !(self.is_wide && chosen.picture == Some(Picture::Both));
+        let log = contents.has_log && chosen.log.unwrap_or(opens_log);
+        let needs_room = log || is_of_card || has_comparison || is_writing || offer.shows_exercise;
+        let is_crowded = contents.lanes > MAX_LANES_BELOW_STAGE;
+        // A scenario's captions speak of the stage, and only the stage draws sites.
+        let needs_stage = contents.facts.captioned || contents.facts.has_sites;
+        // Only the flow shows the moves of a link's sender.
+        let prefers_flow = if self.is_wide { is_crowded && !needs_stage } else { contents.is_shared };
+        let roomy = if prefers_flow { Picture::Flow } else { Picture::Both };
+        let alone = if offer.flow.plays_exercise { Picture::Flow } else { Picture::Stage };
+        let picture = chosen.picture.unwrap_or(if needs_room { alone } else { roomy });
+        // The flow of an exercise shows what the logs would.
+        let log = log && (chosen.log.is_some() || !offer.flow.plays_exercise || picture != Picture::Flow);
+        // Beside the editor, Why takes the flow's place.
+        let has_no_room = !self.is_wide || (chosen.why && is_writing);
+        let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };
+        // A chain needs the flow, and hides the cursor whose state the log shows.
+        let log = log && !contents.has_chain;
+        let picture = if contents.has_chain && picture == Picture::Stage { Picture::Flow } else { picture };
+        let waits_for_flow = picture == Picture::Flow || (picture == Picture::Both && situation.place == Place::Level);
+        let why = chosen.why;
+        Self { picture, why, log, has_transport: true, chosen: Some(chosen), is_crowded, waits_for_flow, ..self }
+    }
+
+    /// Arranges a screen of the course, or any run in lecture mode.
+    fn in_course(self, page: &PageState, situation: Situation) -> Self {
+        let is_exercise = situation.place == Place::Exercise;
+        let has_flow = page.screen.shows(Panel::Diagram) && !situation.is_lecture;
+        let lesson_flow = page.screen.in_course().and_then(CourseScreen::lesson_flow);
+        let replaces_stage = is_exercise || lesson_flow.is_some_and(|flow| flow.replaces_stage);
+        // A detour is about the two stages.
+        let has_course_switch = has_flow && replaces_stage && !situation.is_detour;
+        let picture = if has_course_switch {
+            page.workbench.course_picture.unwrap_or(Picture::Flow)
+        } else if has_flow && !replaces_stage {
+            Picture::Both
+        } else {
+            Picture::Stage
+        };
+        let opens_why = !matches!(situation.place, Place::Lesson | Place::Quiz | Place::Exercise);
+        // The flow of an exercise shows the whole run at once, and what the logs would.
+        let is_whole_run = is_exercise && picture == Picture::Flow;
+        Self {
+            picture,
+            why: page.screen.shows(Panel::Why) && (page.is_why_open || opens_why),
+            log: !is_whole_run,
+            has_transport: !is_whole_run || situation.is_playing,
+            has_course_switch,
+            waits_for_flow: picture != Picture::Stage,
+            ..self
+        }
+    }
+
+    pub fn has_course_flow(self) -> bool {
+        self.has_course_switch && self.picture == Picture::Flow
+    }
+}
