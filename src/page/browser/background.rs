@@ -1,7 +1,7 @@
 //! Takes turns at long jobs between the browser's frames. They share one queue, so only one at a time blocks the page.
 
 use super::platform;
-use crate::page::state::TURN_MILLISECONDS;
+use crate::page::state;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 
@@ -15,13 +15,7 @@ thread_local! {
 
 /// Repeats a small step for one turn, or until it returns true. Returns whether it has.
 pub fn for_a_turn(step: &mut dyn FnMut() -> bool) -> bool {
-    let deadline = platform::now() + TURN_MILLISECONDS;
-    loop {
-        let is_done = step();
-        if is_done || platform::now() >= deadline {
-            return is_done;
-        }
-    }
+    state::take_turn(platform::now, step)
 }
 
 /// Repeats a small step, over as many turns as it takes, until it returns true.
@@ -41,15 +35,15 @@ pub fn once(action: impl FnOnce() + 'static) {
 fn enqueue(job: Job) {
     JOBS.with_borrow_mut(|jobs| jobs.push_back(job));
     if !IS_SCHEDULED.replace(true) {
-        platform::soon(take_turn);
+        platform::soon(run_next_job);
     }
 }
 
-fn take_turn() {
+fn run_next_job() {
     let unfinished = JOBS.with_borrow_mut(VecDeque::pop_front).and_then(|mut job| (!job()).then_some(job));
     JOBS.with_borrow_mut(|jobs| jobs.extend(unfinished));
     IS_SCHEDULED.set(JOBS.with_borrow(|jobs| !jobs.is_empty()));
     if IS_SCHEDULED.get() {
-        platform::soon(take_turn);
+        platform::soon(run_next_job);
     }
 }

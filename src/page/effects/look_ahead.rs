@@ -2,15 +2,12 @@
 //! before the user reaches them.
 
 use super::RunController;
-use crate::page::browser::platform;
+use crate::page::browser::background;
 use crate::page::state::model::Shared;
 use crate::page::state::{Departure, ExpectationCounts, Forecast, MAX_LOOK_AHEAD_EVENTS, PageAction};
 use paxos_session::{Session, part};
 use std::cell::Cell;
 use std::rc::Rc;
-
-/// How long to simulate before yielding to the browser. This is short enough to keep animations smooth.
-const SLICE_MILLISECONDS: f64 = 10.0;
 
 thread_local! {
     /// The id of the run whose questions were reviewed last. The user's moves do not change their flaws.
@@ -31,12 +28,12 @@ pub fn start(controller: &RunController) {
         && controller.read(Session::has_lines_to_judge)
         && shown.view.event_count < MAX_LOOK_AHEAD_EVENTS
     {
-        resume_soon(controller.clone(), controller.read(Session::clone), status.history_version);
+        forecast(controller.clone(), controller.read(Session::clone), status.history_version);
     }
 }
 
 fn review_soon(controller: RunController, run: u32) {
-    platform::soon(move || {
+    background::once(move || {
         if controller.shown().facts.run != run {
             return;
         }
@@ -47,21 +44,18 @@ fn review_soon(controller: RunController, run: u32) {
     });
 }
 
-fn resume_soon(controller: RunController, mut copy: Session, history_version: u32) {
-    platform::soon(move || {
+fn forecast(controller: RunController, mut copy: Session, history_version: u32) {
+    background::repeat(move || {
         if controller.shown().status.history_version != history_version {
-            return;
+            return true;
         }
-        let deadline = platform::now() + SLICE_MILLISECONDS;
-        while copy.has_lines_to_judge() && copy.history().event_count() < MAX_LOOK_AHEAD_EVENTS && copy.simulate_step()
-        {
-            if platform::now() > deadline {
-                return resume_soon(controller, copy, history_version);
-            }
+        if copy.has_lines_to_judge() && copy.history().event_count() < MAX_LOOK_AHEAD_EVENTS && copy.simulate_step() {
+            return false;
         }
         let tally = ExpectationCounts::of(&copy);
         if tally.failed > 0 {
-            controller.dispatch(PageAction::Forecast(Forecast { tally, session: Shared::new(copy) }));
+            controller.dispatch(PageAction::Forecast(Forecast { tally, session: Shared::new(copy.clone()) }));
         }
+        true
     });
 }

@@ -13,10 +13,10 @@ use paxos_presentation::i18n::flow::preview_sentence;
 use paxos_presentation::i18n::naming::command_name;
 use paxos_presentation::i18n::navigation::GreetingWords;
 use paxos_presentation::i18n::verdict::VerdictWords;
-use paxos_session::edits::{Consequence, Edit, Previewer, Trial};
+use paxos_session::edits::{EditSearch, Previewer};
 use paxos_session::views::outline::Mark;
 use paxos_session::{Session, Slice};
-use std::cell::{OnceCell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::{Html, Properties, component, html, use_memo};
 
@@ -53,36 +53,6 @@ pub fn greeting(controller: &RunController, moves: &[Command], page: &PageState)
     }
 }
 
-/// Looks for the sender's move without which the outcome changes.
-struct Search {
-    previewer: Shared<Previewer>,
-    /// The number and the line of each move that is left to try, the next one last.
-    left: RefCell<Vec<(usize, usize)>>,
-    trial: RefCell<Option<Trial>>,
-    found: OnceCell<(usize, Consequence)>,
-}
-
-impl Search {
-    /// Faults come before proposals, whose effect is obvious, and later moves before earlier ones.
-    fn new(previewer: &Shared<Previewer>, moves: &[Command], lines: &[usize]) -> Self {
-        let mut left: Vec<(usize, usize)> = (1..).zip(lines.iter().copied()).take(MAX_LISTED_MOVES).collect();
-        left.sort_by_key(|(number, _)| !matches!(moves[number - 1], Command::Propose { .. }));
-        Self { previewer: previewer.clone(), left: left.into(), trial: RefCell::default(), found: OnceCell::new() }
-    }
-
-    /// Plays one slice. Returns whether the search is over.
-    fn advance(&self) -> bool {
-        let Some((number, line)) = self.left.borrow().last().copied() else { return true };
-        let trial = self.trial.take().or_else(|| self.previewer.begin(&Edit::Remove(line)).ok());
-        match trial.as_ref().map(|trial| trial.advance(&mut Slice::default())) {
-            Some(None) => drop(self.trial.replace(trial)),
-            Some(Some(consequence)) if consequence.is_caused() => return self.found.set((number, consequence)).is_ok(),
-            _ => drop(self.left.borrow_mut().pop()),
-        }
-        false
-    }
-}
-
 #[derive(Properties, PartialEq)]
 struct EffectProps {
     previewer: Shared<Previewer>,
@@ -95,9 +65,17 @@ struct EffectProps {
 /// Says what the sender's moves have caused.
 #[component]
 fn Effect(EffectProps { previewer, moves, lines, shown, lang }: &EffectProps) -> Html {
-    let search = Shared::from(use_memo(previewer.clone(), |previewer| Search::new(previewer, moves, lines)));
-    use_slices(Some(search.clone()), |search| search.advance());
-    let Some((number, consequence)) = search.found.get() else { return Html::default() };
+    let search = Shared::from(use_memo(previewer.clone(), |previewer| {
+        let listed = lines.iter().copied().zip(moves.iter()).take(MAX_LISTED_MOVES);
+        RefCell::new(EditSearch::without_each(previewer.to_rc(), listed))
+    }));
+    use_slices(Some(search.clone()), |search| {
+        let mut search = search.borrow_mut();
+        search.advance(&mut Slice::default());
+        search.is_over() || !search.found().is_empty()
+    });
+    let search = search.borrow();
+    let Some((number, consequence)) = search.found().first() else { return Html::default() };
     let premise = fill(GreetingWords::of(*lang).decides, &[("number", number)]);
     let sentence = preview_sentence(*lang, &premise, consequence, shown.view.protocol.keeps_log());
     html! { <>{" "}<em>{colored(&sentence, &shown.history.read(|history| history.value_colors()))}</em></> }

@@ -8,11 +8,8 @@ use super::run::{OpenRun, RunAction};
 use super::storage::StoreRequest;
 use super::storage::settings::Setting;
 use super::tour::{TourAction, Touring};
-use super::{EditorAction, PageAction, PageEffect, PageState, Timer, Work, WorkbenchAction};
+use super::{EditorAction, PageAction, PageEffect, PageState, Timer, Work, WorkbenchAction, take_turn};
 use paxos_session::{Slice, part};
-
-/// A turn of work in the background ends with the first slice that exceeds this time.
-pub const TURN_MILLISECONDS: f64 = 5.0;
 
 pub struct AppState {
     pub(super) page: PageState,
@@ -149,14 +146,12 @@ impl AppState {
 
     /// Gives `work` one slice after another, until it is done or the turn is over. Returns its result, if it has one.
     pub(super) fn for_a_turn<R>(&self, mut work: impl FnMut(&mut Slice) -> Option<R>) -> Option<R> {
-        let stopwatch = self.conditions.stopwatch;
-        let deadline = stopwatch() + TURN_MILLISECONDS;
-        loop {
-            let result = work(&mut Slice::default());
-            if result.is_some() || stopwatch() >= deadline {
-                return result;
-            }
-        }
+        let mut result = None;
+        take_turn(self.conditions.stopwatch, &mut || {
+            result = work(&mut Slice::default());
+            result.is_some()
+        });
+        result
     }
 
     pub(super) fn emit(&mut self, effect: PageEffect) {

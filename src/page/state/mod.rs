@@ -44,10 +44,11 @@ pub mod storage;
 #[cfg(test)]
 mod tests;
 pub mod tour;
+mod turn;
 pub mod why;
 pub mod workbench;
 
-pub use app_state::{Action, AppState, Conditions, TURN_MILLISECONDS};
+pub use app_state::{Action, AppState, Conditions};
 pub use editor::EditorAction;
 pub use effect::{PageEffect, Timer, Work};
 pub use page_state::*;
@@ -57,6 +58,7 @@ pub use route::RouteAction;
 pub use run::RunAction;
 pub(crate) use run::views::MAX_DRAWN_MESSAGES;
 pub use tour::TourAction;
+pub use turn::take_turn;
 pub use workbench::WorkbenchAction;
 
 /// A run of up to this many events is edited, charted and explained at once, and not between frames.

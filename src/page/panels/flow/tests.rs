@@ -1,16 +1,16 @@
 //! Tests of what the pointer and the keys do in the flow.
 
 use super::Request;
-use super::deciders::Search;
+use super::deciders::search_of;
 use super::hand::{Abilities, Grip, Hand, Input, Key, Output};
-use crate::page::state::model::{Selection, Shared, Tool};
+use crate::page::state::model::{Selection, Tool};
 use paxos_engine::node::NodeId;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Target};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
-use paxos_session::Session;
 use paxos_session::edits::Edit;
 use paxos_session::scenario::parse;
+use paxos_session::{Session, Slice};
 
 /// A flow that makes the edits which its hand asks for.
 struct Bench {
@@ -174,8 +174,10 @@ fn a_flow_that_cannot_be_edited_selects_and_seeks() {
 #[test]
 fn the_search_marks_the_messages_without_which_nothing_is_chosen() {
     let bench = Bench::new("at 0 crash n3\nat 0 propose n1 \"blue\"\nat 25 crash n1\n");
-    let mut search = Search::new(&Shared::from(bench.session.previewer().expect("previewer")), &bench.layout);
-    while search.advance() {}
-    let names = search.found.iter().filter_map(|id| Some(bench.layout.chart.arrow(*id)?.name.to_string()));
+    let mut search = search_of(bench.session.previewer().expect("previewer"), &bench.layout);
+    while !search.is_over() {
+        search.advance(&mut Slice::default());
+    }
+    let names = search.found().iter().filter_map(|(id, _)| Some(bench.layout.chart.arrow(*id)?.name.to_string()));
     assert_eq!(names.collect::<Vec<_>>(), ["n1->n2 prepare 1.n1", "n2->n1 promise 1.n1", "n1->n2 accept 1.n1"]);
 }

@@ -3,12 +3,14 @@
 use super::mark_table::marks_and_tallies;
 use super::new_run::field;
 use super::{DialogProps, Modal};
-use crate::page::browser::platform::{self, Listener, Timeout};
+use crate::page::browser::platform::{self, Listener};
 use crate::page::controls::dropped;
 use crate::page::effects::RunController;
 use crate::page::effects::checker::job::{JobFailure, JobReport, start_marking};
+use crate::page::state::model::Shared;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::{Dialog, DroppedFileError};
+use crate::page::widgets::slices::use_slices;
 use paxos_presentation::course::mark::read_seeds;
 use paxos_presentation::course::mark::{
     ClassMarker, CodeVerdict, MAX_LIST_BYTES, Mark, MarkError, Submission, is_code_task, read_class_list, to_csv,
@@ -29,8 +31,8 @@ use yew::{
     use_effect_with, use_force_update, use_state,
 };
 
-/// How long to mark before yielding to the browser.
-const SLICE_MILLISECONDS: f64 = 20.0;
+/// The dialog shows its progress after this many rows.
+const ROWS_PER_RENDER: usize = 10;
 const LIST_MEGABYTES: u32 = (MAX_LIST_BYTES >> 20) as u32;
 
 thread_local! {
@@ -68,19 +70,21 @@ impl Marking {
         self.marks.borrow().len() == self.list.len()
     }
 
-    fn mark_slice(&self) {
-        let (deadline, mut marks) = (platform::now() + SLICE_MILLISECONDS, self.marks.borrow_mut());
-        while let Some(row) = self.list.get(marks.len()).filter(|_| platform::now() < deadline) {
-            let (mark, untested) = self.marker.begin(row);
-            if let Some(scenario) = untested {
-                self.untested.replace(Some((mark, scenario)));
-                return;
-            }
-            marks.push(mark);
-            if marks.len() == self.list.len() {
-                self.marker.note_equal_seeds(&mut marks);
-            }
+    /// Marks the next row, unless it has code to test.
+    fn mark_row(&self) {
+        let mut marks = self.marks.borrow_mut();
+        let Some(row) = self.list.get(marks.len()) else { return };
+        match self.marker.begin(row) {
+            (mark, Some(scenario)) => _ = self.untested.replace(Some((mark, scenario))),
+            (mark, None) => marks.push(mark),
         }
+        if marks.len() == self.list.len() {
+            self.marker.note_equal_seeds(&mut marks);
+        }
+    }
+
+    fn waits_for_test(&self) -> bool {
+        self.untested.borrow().is_some()
     }
 
     fn on_report(&self, report: JobReport<CodeVerdict>) {
@@ -96,18 +100,16 @@ impl Marking {
     }
 }
 
-/// Marks the next rows after each render, until one has code to test. Closing the dialog ends the work.
+/// Marks the rows between frames, until one has code to test. Closing the dialog ends the work.
 #[hook]
-fn use_slices(running: Option<Rc<Marking>>) {
-    let redraw = use_force_update();
-    use_effect(move || {
-        let timeout = running.filter(|marking| marking.untested.borrow().is_none()).and_then(|marking| {
-            Timeout::new(0, move || {
-                marking.mark_slice();
-                redraw.force_update();
-            })
-        });
-        move || drop(timeout)
+fn use_marking(running: Option<Rc<Marking>>) {
+    let running = running.filter(|marking| !marking.waits_for_test());
+    let job = running.map(|marking| (marking.marks.borrow().len(), Shared::from(Rc::clone(&marking))));
+    use_slices(job, |(shown, marking)| {
+        if !marking.waits_for_test() {
+            marking.mark_row();
+        }
+        marking.waits_for_test() || marking.is_done() || marking.marks.borrow().len() >= shown + ROWS_PER_RENDER
     });
 }
 
@@ -115,7 +117,7 @@ fn use_slices(running: Option<Rc<Marking>>) {
 #[hook]
 fn use_code_test(lang: Lang, running: Option<Rc<Marking>>) {
     let redraw = use_force_update();
-    let testing = running.filter(|marking| marking.untested.borrow().is_some() && marking.failure.borrow().is_none());
+    let testing = running.filter(|marking| marking.waits_for_test() && marking.failure.borrow().is_none());
     let row = testing.as_ref().map(|marking| marking.marks.borrow().len());
     use_effect_with(row, move |_| {
         let job = testing.and_then(|marking| {
@@ -154,7 +156,7 @@ pub fn MarkDialog(props: &DialogProps) -> Html {
     let state = use_state(|| None::<Result<Rc<Marking>, String>>);
     let marking = (*state).clone().and_then(Result::ok);
     let (running, done) = (marking.clone().filter(|one| !one.is_done()), marking.filter(|one| one.is_done()));
-    use_slices(running.clone());
+    use_marking(running.clone());
     use_code_test(lang, running.clone());
     let on_list = {
         let (text, state) = (text.setter(), state.setter());

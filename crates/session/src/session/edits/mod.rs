@@ -5,9 +5,11 @@
 //! without making the edit, and says what it would change. Making the edit then reuses the trial.
 
 mod lines;
+mod search;
 mod summary;
 mod trial;
 
+pub use search::EditSearch;
 pub use summary::{Change, Consequence, Ghost, RunSummary};
 pub use trial::Trial;
 
