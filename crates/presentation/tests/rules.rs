@@ -2,7 +2,7 @@
 
 use paxos_presentation::course::practice::decks;
 use paxos_presentation::course::puzzles::PUZZLES;
-use paxos_presentation::course::{Translated, chapters, lessons};
+use paxos_presentation::course::{Translated, lesson_number, lessons};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::rules;
 use paxos_session::Session;
@@ -25,12 +25,10 @@ const WORDS_OF_RULES: [&str; 12] = [
 ];
 
 #[test]
-fn each_rule_has_the_number_of_its_lesson() {
-    for rule in rules::ALL {
-        let (chapter, lesson) = rule.lesson.number.split_once('.').expect("two numbers");
-        let [chapter, lesson] = [chapter, lesson].map(|number| number.parse::<usize>().expect("a number") - 1);
-        assert_eq!(chapters()[chapter].lessons[lesson].id, rule.lesson.id);
-    }
+fn each_rule_names_a_lesson_with_a_number() {
+    assert!(rules::ALL.iter().all(|rule| lesson_number(rule.lesson).is_some()));
+    assert_eq!(lesson_number("two-of-three").as_deref(), Some("1.5"));
+    assert_eq!(lesson_number("snapshot").as_deref(), Some("3.9"));
 }
 
 #[test]

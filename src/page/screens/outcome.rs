@@ -10,6 +10,7 @@ use crate::page::state::{MAX_SHORT_RUN_EVENTS, PageState};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
+use paxos_presentation::course::lesson_number;
 use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
@@ -80,7 +81,7 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             } else if let Some(rule) = inquiry.chain().filter(|_| page.offer().shows_outcomes).and_then(|chain| writer.rule(chain, view)) {
                 <small>
                     {rule.text}{" "}
-                    <a href={format!("#course/{}", rule.lesson.id)}>{fill(ChainLabels::of(page.lang).lesson, &[("number", &rule.lesson.number)])}</a>
+                    <a href={format!("#course/{}", rule.lesson)}>{fill(ChainLabels::of(page.lang).lesson, &[("number", &lesson_number(rule.lesson).unwrap_or_default())])}</a>
                 </small>
             }
         </p>

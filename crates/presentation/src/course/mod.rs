@@ -16,7 +16,7 @@ pub mod search;
 pub use exercises::puzzle;
 pub use flows::LessonFlow;
 pub use levels::{Level, LevelChapter, level_chapters, levels};
-pub use outline::{chapters, short_paths};
+pub use outline::{chapters, lesson_number, short_paths};
 
 use crate::i18n::Lang;
 use crate::i18n::rules;
@@ -129,7 +129,7 @@ impl Lesson {
     /// Returns the rules that the lesson teaches, apart from those that its takeaway quotes.
     #[doc(hidden)]
     pub fn further_rules(&self) -> impl Iterator<Item = Translated> {
-        let own = rules::ALL.iter().filter(|rule| rule.lesson.id == self.id);
+        let own = rules::ALL.iter().filter(|rule| rule.lesson == self.id);
         own.filter(|rule| !self.takeaway.en.contains(rule.en)).map(|rule| Translated { en: rule.en, zh: rule.zh })
     }
 

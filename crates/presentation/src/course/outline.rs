@@ -5,8 +5,45 @@ use crate::i18n::rules::quoting;
 
 /// Returns the chapters in order.
 pub fn chapters() -> &'static [Chapter] {
-    paxos_session::part::course(|| &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES, OPERATIONS])
+    paxos_session::part::course(|| CHAPTERS)
 }
+
+/// Returns a lesson's number, such as `1.5`. Unlike [`chapters`], this works before the course has loaded.
+#[doc(hidden)]
+pub fn lesson_number(id: &str) -> Option<String> {
+    let (_, chapter, lesson) = LESSON_NUMBERS.iter().find(|(known, ..)| *known == id)?;
+    Some(format!("{chapter}.{lesson}"))
+}
+
+const CHAPTERS: &[Chapter] = &[ONE_DECISION, LOG, COMPARISON, BROADCAST, CLIENTS, RECIPES, OPERATIONS];
+
+const LESSON_COUNT: usize = {
+    let mut count = 0;
+    let mut chapter = 0;
+    while chapter < CHAPTERS.len() {
+        count += CHAPTERS[chapter].lessons.len();
+        chapter += 1;
+    }
+    count
+};
+
+/// Each lesson's id, its chapter's number and its own. The compiler extracts them, so they bring no text along.
+static LESSON_NUMBERS: [(&str, u8, usize); LESSON_COUNT] = {
+    let mut numbers = [("", 0, 0); LESSON_COUNT];
+    let mut filled = 0;
+    let mut chapter = 0;
+    while chapter < CHAPTERS.len() {
+        let Chapter { number, lessons, .. } = CHAPTERS[chapter];
+        let mut lesson = 0;
+        while lesson < lessons.len() {
+            numbers[filled] = (lessons[lesson].id, number, lesson + 1);
+            filled += 1;
+            lesson += 1;
+        }
+        chapter += 1;
+    }
+    numbers
+};
 
 /// Returns the lessons of each short path. An address names a path by its position.
 pub fn short_paths() -> &'static [[&'static str; 7]; 3] {

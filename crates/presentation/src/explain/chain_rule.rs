@@ -2,7 +2,7 @@
 
 use super::chain::ChainWriter;
 use crate::i18n::protocol::{Names, Reign};
-use crate::i18n::rules::{self, LessonName, ProtocolRule};
+use crate::i18n::rules::{self, ProtocolRule};
 use paxos_engine::node::Quorums;
 use paxos_protocols::with_protocol;
 use paxos_session::View;
@@ -11,7 +11,8 @@ use paxos_session::why::{Chain, Fact, Objection};
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Rule {
     pub text: &'static str,
-    pub lesson: LessonName,
+    /// The id of the lesson.
+    pub lesson: &'static str,
 }
 
 /// How much a rule says about a chain, from least to most.

@@ -97,7 +97,7 @@ impl Rule {
     }
 
     pub fn lesson(&self) -> &'static Lesson {
-        lesson(self.statement.lesson.id)
+        lesson(self.statement.lesson)
     }
 
     /// The language changes only the card's words.
