@@ -216,7 +216,8 @@ fn use_debounced_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
 /// Downloads a part once it is needed. Returns whether it has arrived.
 #[hook]
 pub fn use_part(part: Part, is_needed: bool) -> bool {
-    let (is_loaded, render) = (has_part(part), use_force_update());
+    let is_loaded = has_part(part);
+    let render = use_force_update();
     use_effect_with(is_needed && !is_loaded, move |is_missing| {
         if *is_missing {
             loader::load(PartSet::of([part]), move || render.force_update());

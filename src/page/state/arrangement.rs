@@ -40,7 +40,7 @@ struct Contents<'a> {
 
 impl Arrangement {
     pub fn of(page: &PageState, is_wide: bool) -> Self {
-        let (shown, workbench) = (&page.shown, &page.workbench);
+        let PageState { shown, workbench, .. } = page;
         let contents = Contents {
             facts: &shown.facts,
             protocol: shown.view.protocol,

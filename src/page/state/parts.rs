@@ -140,7 +140,8 @@ impl PartSet {
 
     /// Returns `None` unless the address names a screen. Only the course knows what its screens need.
     fn of_screen(visit: &Visit, loaded: Self) -> Option<Self> {
-        let (fragment, course) = (visit.entry.link.as_deref()?, Self::of([Part::Course]));
+        let fragment = visit.entry.link.as_deref()?;
+        let course = Self::of([Part::Course]);
         if paxos_presentation::plan::form::is_address(fragment) {
             return Some(Self::ALL);
         }

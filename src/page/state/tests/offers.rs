@@ -99,7 +99,8 @@ fn all_situations() -> Vec<Situation> {
 
 #[test]
 fn the_table_is_the_recorded_one() {
-    let (file, table) = (concat!(env!("CARGO_MANIFEST_DIR"), "/src/page/state/tests/offers.txt"), table());
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/src/page/state/tests/offers.txt");
+    let table = table();
     println!("{table}");
     if std::env::var_os("UPDATE_TRANSCRIPTS").is_some() {
         std::fs::write(file, &table).expect("a writable file");
