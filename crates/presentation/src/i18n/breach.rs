@@ -33,7 +33,8 @@ catalogue! {
 }
 
 pub fn breach_label(lang: Lang, property: Property) -> &'static str {
-    let (words, shell) = (BreachWords::of(lang), ShellLabels::of(lang));
+    let words = BreachWords::of(lang);
+    let shell = ShellLabels::of(lang);
     match property {
         Property::Agreement => words.agreement,
         Property::Validity => words.validity,
