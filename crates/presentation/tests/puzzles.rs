@@ -58,7 +58,7 @@ fn each_budget_is_the_least_whatever_the_seed() {
         // A tap or a key delays a message as long as the budget allows.
         let longest = run.puzzle().expect("a puzzle").budget.ticks(EditKind::Delay);
         let needs_drag = |moves: &[paxos_session::TimedMove]| {
-            moves.iter().filter_map(|(_, command)| command.awaited()?.1).any(|ticks| ticks != longest)
+            moves.iter().filter_map(|(_, command)| command.awaited()?.1.delay_ticks()).any(|ticks| ticks != longest)
         };
         assert!(
             search.solutions().is_empty() || !search.solutions().iter().all(|it| needs_drag(&it.moves)),

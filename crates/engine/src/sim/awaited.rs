@@ -59,29 +59,46 @@ impl fmt::Display for AwaitedMessage {
     }
 }
 
+/// What a command does to the message that it waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Mishap {
+    Loss,
+    /// The message takes this many more ticks.
+    Delay(u32),
+}
+
+impl Mishap {
+    pub fn delay_ticks(self) -> Option<u32> {
+        match self {
+            Self::Loss => None,
+            Self::Delay(ticks) => Some(ticks),
+        }
+    }
+}
+
 /// The commands that still wait, and the messages that they have doomed.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Interceptor {
-    /// Each occurrence counts down. A command without a delay loses its message.
-    waiting: Vec<(AwaitedMessage, Option<u32>)>,
+    /// Each occurrence counts down.
+    waiting: Vec<(AwaitedMessage, Mishap)>,
     /// The numbers of the messages that `lose` has caught.
     doomed: Vec<u32>,
 }
 
 impl Interceptor {
-    pub fn add(&mut self, message: AwaitedMessage, delay_ticks: Option<u32>) {
-        self.waiting.push((message, delay_ticks));
+    pub fn add(&mut self, message: AwaitedMessage, mishap: Mishap) {
+        self.waiting.push((message, mishap));
     }
 
     /// Applies the commands that have waited for this new message.
     pub fn intercept<M>(&mut self, number: u32, flight: &mut Flight<M>) {
         let halfway = flight.sent_tick + (flight.due_tick - flight.sent_tick) / 2;
-        self.waiting.retain_mut(|(awaited, delay_ticks)| {
+        self.waiting.retain_mut(|(awaited, mishap)| {
             awaited.occurrence = awaited.occurrence.saturating_sub(awaited.matches(&flight.name).into());
-            match (awaited.occurrence, *delay_ticks) {
+            match (awaited.occurrence, *mishap) {
                 (1.., _) => return true,
-                (0, Some(ticks)) => flight.due_tick = flight.due_tick.saturating_add(ticks.into()),
-                (0, None) => {
+                (0, Mishap::Delay(ticks)) => flight.due_tick = flight.due_tick.saturating_add(ticks.into()),
+                (0, Mishap::Loss) => {
                     flight.loss_tick = Some(halfway);
                     self.doomed.push(number);
                 }
@@ -98,11 +115,11 @@ impl Interceptor {
 impl Canonical for Interceptor {
     /// Adds no bytes while nothing waits, which keeps existing digests stable.
     fn project(&self, out: &mut Projection) {
-        for (awaited, delay_ticks) in &self.waiting {
+        for (awaited, mishap) in &self.waiting {
             (awaited.from, awaited.to).project(out);
             awaited.label().project(out);
             out.u32(awaited.occurrence);
-            out.or_max(&delay_ticks.map(u64::from));
+            out.or_max(&mishap.delay_ticks().map(u64::from));
         }
     }
 }

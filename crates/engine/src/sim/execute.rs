@@ -146,8 +146,8 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                     self.go_on_with_command(moment)
                 }
                 Ok(Expansion::Links(rewiring)) => self.rewire_all(command, rewiring, moment),
-                Ok(Expansion::Interception(message, delay_ticks)) => {
-                    self.interceptor.add(message, delay_ticks);
+                Ok(Expansion::Interception(message, mishap)) => {
+                    self.interceptor.add(message, mishap);
                     self.applied(command, moment, StepOutcome::default())
                 }
                 Err(error) => self.impossible(command, error, moment),

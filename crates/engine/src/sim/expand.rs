@@ -1,15 +1,16 @@
 //! Turns a command that names a site or the leader into what it means at this moment.
 
 use super::execute::Rewiring;
-use super::{AwaitedMessage, Command, CommandError, ExtendedCommand, NetworkLink, Place, PlaceLink, Simulation};
+use super::{
+    AwaitedMessage, Command, CommandError, ExtendedCommand, Mishap, NetworkLink, Place, PlaceLink, Simulation,
+};
 use crate::node::{NodeId, Protocol, Value};
 
 pub(super) enum Expansion {
     /// Commands that are possible now. There is at least one.
     Commands(Vec<Command>),
     Links(Rewiring),
-    /// A message to wait for, and the ticks by which to delay it. Without them, it is lost.
-    Interception(AwaitedMessage, Option<u32>),
+    Interception(AwaitedMessage, Mishap),
 }
 
 impl<P: Protocol<Request = Value>> Simulation<P> {
@@ -39,18 +40,18 @@ impl<P: Protocol<Request = Value>> Simulation<P> {
                 Ok(Expansion::Links(self.plan_rewiring(|from, to| crosses(from, to).then_some(command.is_repair()))))
             }
             ExtendedCommand::Cut(link) | ExtendedCommand::Heal(link) => self.expand_link(link, command.is_repair()),
-            ExtendedCommand::Lose(message) => self.interception(*message, None),
-            ExtendedCommand::Delay(message, ticks) => self.interception(*message, Some(*ticks)),
+            ExtendedCommand::Lose(message) => self.interception(*message, Mishap::Loss),
+            ExtendedCommand::Delay(message, ticks) => self.interception(*message, Mishap::Delay(*ticks)),
             ExtendedCommand::Partition(groups) => self.possible(vec![Command::Partition(self.expand_groups(groups)?)]),
         }
     }
 
-    fn interception(&self, message: AwaitedMessage, delay_ticks: Option<u32>) -> Result<Expansion, CommandError> {
+    fn interception(&self, message: AwaitedMessage, mishap: Mishap) -> Result<Expansion, CommandError> {
         if self.setup().manual {
             return Err(CommandError::Refused("messages do not travel by themselves in a manual run".to_owned()));
         }
         self.directions(&NetworkLink { from: message.from, to: message.to, both_ways: false })?;
-        Ok(Expansion::Interception(message, delay_ticks))
+        Ok(Expansion::Interception(message, mishap))
     }
 
     fn members(&self, place: Place) -> Result<Vec<NodeId>, CommandError> {

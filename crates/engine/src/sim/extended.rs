@@ -1,6 +1,6 @@
 //! The commands for which the closed [`Command`] has no variant.
 
-use super::{AwaitedMessage, Command, CommandFacts, CommandTarget, Place, PlaceLink};
+use super::{AwaitedMessage, Command, CommandFacts, CommandTarget, Mishap, Place, PlaceLink};
 
 /// A command that names a site, the leader or a future message. New commands of any kind belong here too.
 ///
@@ -34,13 +34,13 @@ impl From<ExtendedCommand> for Command {
 }
 
 impl Command {
-    /// For `lose` and `delay`, returns the message and the ticks of the delay.
+    /// For `lose` and `delay`, returns the message and what happens to it.
     #[doc(hidden)]
-    pub fn awaited(&self) -> Option<(AwaitedMessage, Option<u32>)> {
+    pub fn awaited(&self) -> Option<(AwaitedMessage, Mishap)> {
         let Self::OfPlace(command) = self else { return None };
         match **command {
-            ExtendedCommand::Lose(message) => Some((message, None)),
-            ExtendedCommand::Delay(message, ticks) => Some((message, Some(ticks))),
+            ExtendedCommand::Lose(message) => Some((message, Mishap::Loss)),
+            ExtendedCommand::Delay(message, ticks) => Some((message, Mishap::Delay(ticks))),
             _ => None,
         }
     }

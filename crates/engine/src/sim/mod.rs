@@ -28,7 +28,7 @@ mod streams;
 mod tests;
 mod timeline;
 
-pub use awaited::AwaitedMessage;
+pub use awaited::{AwaitedMessage, Mishap};
 pub use command::*;
 pub use dice::DrawLog;
 pub use draw::{DrawPurpose, digest_text, draw, scale};

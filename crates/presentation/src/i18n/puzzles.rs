@@ -3,6 +3,7 @@
 use super::Lang;
 use super::facts::{clause, sentence, within_sentence};
 use super::fill::{catalogue, fill};
+use paxos_engine::sim::Mishap;
 use paxos_session::puzzles::{DELAY_STEPS, MAX_PUZZLE_EVENTS, NoPuzzle, PuzzleDraft, PuzzleView, Solution};
 use paxos_session::scenario::{Bilingual, EditBudget, EditKind, MAX_EDITS, Scenario, Settings};
 
@@ -155,13 +156,17 @@ pub fn scope(lang: Lang, budget: &EditBudget) -> String {
 pub fn hint(lang: Lang, solution: &Solution, is_plain: bool) -> String {
     let words = PuzzleLabels::of(lang);
     let Some((at, command)) = solution.moves.first() else { return String::new() };
-    let Some(((_, delay), name)) = command.awaited().zip(solution.messages.first()) else {
+    let Some(((_, mishap), name)) = command.awaited().zip(solution.messages.first()) else {
         let Some(node) = EditKind::victim(command) else { return String::new() };
         let text = if is_plain { words.fault_marked } else { words.look_at_node };
         let command = within_sentence(&super::naming::command_name(lang, command));
         return fill(text, &[("node", &node), ("tick", &at.tick), ("command", &command)]);
     };
-    let text = if is_plain { delay.map_or(words.drop_marked, |_| words.delay_marked) } else { words.look_at_messages };
+    let text = match mishap {
+        _ if !is_plain => words.look_at_messages,
+        Mishap::Loss => words.drop_marked,
+        Mishap::Delay(_) => words.delay_marked,
+    };
     let (kind, ticks) = (super::naming::kind_word(lang, name.label.kind), delay.unwrap_or_default());
     fill(text, &[("node", &name.to), ("kind", &kind), ("from", &name.from), ("to", &name.to), ("ticks", &ticks)])
 }

@@ -7,7 +7,7 @@ use super::error::{ExpectedInput, Problem, Quantity};
 use super::limits::MAX_EDITS;
 use super::{Ask, AskKind, Bilingual, Scenario, Statement};
 use paxos_engine::node::NodeId;
-use paxos_engine::sim::{Command, MAX_SPAN_TICKS};
+use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Mishap};
 use std::fmt;
 
 pub(super) const BEFORE_NUMBER: char = '\u{1d}';
@@ -39,7 +39,8 @@ impl EditKind {
     /// Returns `None` for a command that no puzzle allows.
     pub fn of(command: &Command) -> Option<Self> {
         Some(match command {
-            _ if let Some((_, delay)) = command.awaited() => delay.map_or(Self::Drop, |_| Self::Delay),
+            _ if let Some((_, Mishap::Loss)) = command.awaited() => Self::Drop,
+            _ if let Some((_, Mishap::Delay(_))) = command.awaited() => Self::Delay,
             Command::Drop(_) => Self::Drop,
             Command::Crash(_) => Self::Crash,
             Command::Restart(_) => Self::Restart,
@@ -83,8 +84,11 @@ impl EditBudget {
         let mut budget = Self::default();
         for command in commands {
             let kind = EditKind::of(command)? as usize;
-            let pause = if let Command::Pause { ticks, .. } = command { Some(*ticks) } else { None };
-            let ticks = pause.or_else(|| command.awaited()?.1).unwrap_or_default();
+            let ticks = match command {
+                Command::Pause { ticks, .. } => *ticks,
+                _ if let Some((_, Mishap::Delay(ticks))) = command.awaited() => ticks,
+                _ => 0,
+            };
             budget.counts[kind] += 1;
             budget.ticks[kind] = budget.ticks[kind].max(ticks);
         }

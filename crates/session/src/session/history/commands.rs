@@ -3,7 +3,7 @@
 use super::any_timeline::StateView;
 use crate::session::{EventKind, EventView, NodeView, RunHistory, TraceView};
 use paxos_engine::node::{MAX_NODES, NodeId, Slot, Vote};
-use paxos_engine::sim::{AwaitedMessage, Command, ScriptAction};
+use paxos_engine::sim::{AwaitedMessage, Command, Mishap, ScriptAction};
 
 pub struct RunCommand<'a> {
     /// The index of its line in the branch.
@@ -17,13 +17,15 @@ pub struct RunCommand<'a> {
 
 impl RunCommand<'_> {
     pub fn drops(&self, id: u32) -> bool {
-        let is_loss = matches!(self.command, Command::Drop(_)) || matches!(self.command.awaited(), Some((_, None)));
+        let is_loss =
+            matches!(self.command, Command::Drop(_)) || matches!(self.command.awaited(), Some((_, Mishap::Loss)));
         is_loss && self.message == Some(id)
     }
 
     /// Returns the ticks by which this command delays the message.
     pub fn delay_of(&self, id: u32) -> Option<u32> {
-        self.command.awaited()?.1.filter(|_| self.message == Some(id))
+        let (_, mishap) = self.command.awaited()?;
+        mishap.delay_ticks().filter(|_| self.message == Some(id))
     }
 }
 

@@ -11,7 +11,7 @@ use crate::session::branches::branch::Branch;
 use crate::session::memo::Memo;
 use crate::session::{RunHistory, TracedStep};
 use paxos_engine::node::{NodeId, Value};
-use paxos_engine::sim::{Command, Moment};
+use paxos_engine::sim::{Command, Mishap, Moment};
 use paxos_engine::world::Property;
 use std::fmt;
 use std::rc::Rc;
@@ -177,7 +177,9 @@ fn marks(branch: &Branch) -> Vec<Mark> {
     marks.extend(commands.filter_map(|(noted, it)| match it.command.awaited() {
         None => Some(after(noted.place, command_kind(it.command, noted.fault))),
         // `lose` and `delay` are marked where they take effect.
-        Some((_, delay)) => Some(after(history.ended_by(it.message?)?, command_kind(it.command, delay.is_none()))),
+        Some((_, mishap)) => {
+            Some(after(history.ended_by(it.message?)?, command_kind(it.command, mishap == Mishap::Loss)))
+        }
     }));
     marks.extend(sample(branch.timeline.takeovers()).map(|it| after(it.event, MarkKind::Leader(it.leader))));
     marks.extend(sample(&history.decisions()).map(|&(index, value)| after(index, MarkKind::Decision(value.clone()))));
