@@ -29,6 +29,7 @@
 //! | the root | `authoring` | completion, fixes, and the lines that the editor writes |
 //! | | `page`, `api` | the Yew page; the JavaScript API and the workers, which exchange `checker_messages.rs` |
 //! | | `viewer` | the page that opens a real ZooKeeper's files |
+//! | | `released` | the library as other programs see it |
 //! | | `bin` | the entry points of four WebAssembly files, and the command line |
 //!
 //! | elsewhere | contents |
@@ -143,7 +144,9 @@
 //!
 //! - `pub` in an internal crate offers nothing to users. Only `src/released` offers a path. `src/compat` and each
 //!   crate's `compat` keep old names alive; don't use them.
-//! - If only our crates need a member of an offered type, it is `#[doc(hidden)]`.
+//! - The scenario's tree, `Session` and the other types that mention the tree are open inside. `src/released` has
+//!   closed copies and wrappers of them, and only its `scenario/encoding.rs` knows how a line is stored there.
+//! - Any other offered type is re-exported. If only our crates need one of its members, that is `#[doc(hidden)]`.
 //! - A match on another crate's `#[non_exhaustive]` enum needs a `_` arm. Deny `clippy::wildcard_enum_match_arm` there,
 //!   so that a new variant is noticed.
 //!

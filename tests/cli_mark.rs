@@ -159,7 +159,7 @@ fn mark_deals_each_learners_cards_again_and_tallies_the_misconceptions() {
     let handed_in = |start: &str, errs: bool, count: usize| {
         let mut round = Round::parse(start).expect("a round");
         for index in 0..count {
-            let card = round.card(index, paxos_playground::i18n::Lang::En);
+            let card = round.card(index, paxos_presentation::i18n::Lang::En);
             let mistaken = card.choices.iter().position(|choice| errs && index == 0 && choice.has_mistaken_run());
             round.answers.push(mistaken.map_or(card.right_answer(), Answer::only));
         }
@@ -187,7 +187,7 @@ fn mark_deals_each_learners_cards_again_and_tallies_the_misconceptions() {
 fn mark_points_out_equal_seeds_and_says_which_answers_are_right() {
     use paxos_presentation::course::practice::Round;
     let mut round = Round::parse("r1.7.cabde").expect("a round");
-    round.answers = (0..5).map(|index| round.card(index, paxos_playground::i18n::Lang::En).right_answer()).collect();
+    round.answers = (0..5).map(|index| round.card(index, paxos_presentation::i18n::Lang::En).right_answer()).collect();
     let whole = round.address();
     round.answers.truncate(4);
     let list = format!("s01 #{whole}\ns02 #{}\ns03 #course/practice-1/r1.8.cabde", round.address());
@@ -203,7 +203,8 @@ fn mark_points_out_equal_seeds_and_says_which_answers_are_right() {
 
 #[test]
 fn mark_takes_the_short_address_of_a_puzzle() {
-    use paxos_playground::{scenario::parse, session::Session};
+    use paxos_session::Session;
+    use paxos_session::scenario::parse;
     let text = include_str!("../crates/presentation/src/course/puzzles/green-wins.paxos");
     let run = Session::new(parse(text).expect("a scenario"));
     let edits = run.parse_moves("lose n1->n2 accept").expect("a move");

@@ -2,21 +2,21 @@
 #![cfg(feature = "cli")]
 
 use crate::common::long::usual_or_long;
-use crate::common::program::{one_object, run_cli_with, session};
+use crate::common::program::{one_object, run_cli_with};
 use crate::common::tlc::{check, exported, parse_tlc_output, tlc};
-use paxos_playground::chaos::{ChaosConfig, SeededRng, run};
-use paxos_playground::engine::node::{NodeId, Variant};
-use paxos_playground::engine::search::{Bounds, Cluster, Question, Search, SearchBudget, SearchVerdict};
-use paxos_playground::engine::sim::Command;
-use paxos_playground::engine::world::{NetworkKind, World};
-use paxos_playground::protocols::ProtocolName;
-use paxos_playground::protocols::log::KeyValue;
-use paxos_playground::protocols::multipaxos::MultiPaxos;
-use paxos_playground::protocols::synod::Synod;
-use paxos_playground::protocols::zab::Zab;
-use paxos_playground::protocols::zookeeper::ZooKeeper;
-use paxos_playground::scenario::{ScenarioProtocol, gallery, parse};
-use paxos_playground::session::{CheckFrom, CheckVerdict, Need, Omission, Session, Shortfall};
+use paxos_engine::node::{NodeId, Variant};
+use paxos_engine::search::{Bounds, Cluster, Question, Search, SearchBudget, SearchVerdict};
+use paxos_engine::sim::Command;
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::world::{NetworkKind, World};
+use paxos_protocols::log::KeyValue;
+use paxos_protocols::multipaxos::MultiPaxos;
+use paxos_protocols::synod::Synod;
+use paxos_protocols::zab::Zab;
+use paxos_protocols::zookeeper::ZooKeeper;
+use paxos_session::chaos::{ChaosConfig, SeededRng, run};
+use paxos_session::scenario::{ScenarioProtocol, gallery, parse};
+use paxos_session::{CheckFrom, CheckVerdict, Need, Omission, Session, Shortfall};
 use serde_json::Value;
 
 const FORGED: &str = include_str!("../crates/session/src/scenario/gallery/synod/forged.paxos");
@@ -32,6 +32,10 @@ const WIPED: [&str; ProtocolName::ALL.len()] = [
     "paxos 1\nprotocol script\nnodes 1\nallow wipes 1\nat 0 propose n1 \"a\"\npropose n1 \"b\"\ncode\n\
      function onRequest(node, value) { node.save({ value: node.disk.value ?? value }); node.decide(node.disk.value); }",
 ];
+
+fn session(text: &str) -> Session {
+    Session::new(parse(text).expect(text))
+}
 
 fn first_line(arguments: &[&str], text: &str) -> String {
     let ran = run_cli_with(&[arguments, &["-"]].concat(), text.as_bytes());

@@ -3,8 +3,8 @@
 
 use crate::common::program::run_cli_with;
 use crate::common::raft::play;
-use paxos_playground::engine::sim::Moment;
-use paxos_playground::export::{ExportOptions, Format};
+use paxos_engine::sim::Moment;
+use paxos_export::{ExportOptions, Format};
 
 #[test]
 fn a_sequence_diagram_speaks_of_commits_and_of_no_lease() {

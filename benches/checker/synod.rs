@@ -3,7 +3,7 @@
 
 use super::adapter::StaterightModel;
 use super::{Speed, TURNS, for_thread_counts, search, time};
-use paxos_playground::scenario::parse;
+use paxos_session::scenario::parse;
 use stateright::{Checker, Model};
 
 /// The browser benchmark searches the same scenario.

@@ -2,9 +2,9 @@
 
 use super::plain::ask::{ExerciseObject, QuestionObject};
 use super::{command, error, link_error, plain, to_js};
-use paxos_engine::sim::{CommandError, Moment};
+use paxos_engine::sim::{Moment, Refusal};
 use paxos_export::chain_object::ChainList;
-use paxos_export::{ExportOptions, Format, RunEvent, formats};
+use paxos_export::{ExportOptions, FORMATS, Format, RunEvent};
 use paxos_presentation::i18n::Lang;
 use paxos_session::scenario::{ScenarioError, parse, parse_moment};
 use paxos_session::{LinkOptions, Session};
@@ -96,7 +96,7 @@ impl Playground {
     /// Throws an `Error` with `reason` if the resulting run would exceed a size limit.
     pub fn undo(&mut self) -> Result<bool, JsValue> {
         match self.session.undo_refusal() {
-            Some(error) => Err(command_error(&error)),
+            Some(error) => Err(command_error(&error.into())),
             None => Ok(self.session.undo().is_some()),
         }
     }
@@ -194,7 +194,7 @@ impl Playground {
         chinese: bool,
     ) -> Result<String, JsValue> {
         let format = Format::of(format).ok_or_else(|| {
-            let words: Vec<&str> = formats().iter().map(|format| format.word).collect();
+            let words: Vec<&str> = FORMATS.iter().map(|format| format.word).collect();
             error(format_args!("There is no format “{format}”. Expected one of: {}.", words.join(", ")))
         })?;
         let mut options = ExportOptions { dark, chinese, ..ExportOptions::up_to_here(&self.session) };
@@ -241,6 +241,6 @@ pub(super) fn with_position(error: JsValue, line: u32, column: u32) -> JsValue {
     with_property(with_property(error, "line", line), "column", column)
 }
 
-fn command_error(problem: &CommandError) -> JsValue {
+fn command_error(problem: &Refusal) -> JsValue {
     with_property(error(problem), "reason", problem.word())
 }

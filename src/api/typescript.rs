@@ -11,7 +11,7 @@ use paxos_engine::node::Kind;
 use paxos_engine::sim::CommandError;
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::Property;
-use paxos_export::formats;
+use paxos_export::FORMATS;
 use paxos_protocols::with_protocol;
 use paxos_session::scenario::{ExpectedInput, parse};
 use std::collections::{BTreeMap, BTreeSet};
@@ -165,7 +165,7 @@ fn generate(hand_written: &str) -> String {
     for protocol in ProtocolName::ALL {
         with_protocol!(protocol, P => P::declare(&mut declarations));
     }
-    let formats = formats().into_iter().map(|format| format!("\n  /** {} */\n  | {:?}", format.summary, format.word));
+    let formats = FORMATS.iter().map(|format| format!("\n  /** {} */\n  | {:?}", format.summary, format.word));
     let formats: String = formats.collect();
     let reasons = word_union("RefusalReason", CommandError::WORDS.iter().copied());
     let protocols = || ProtocolName::ALL.into_iter();

@@ -48,7 +48,7 @@ pub fn add(run: &Session, addition: Addition, lang: Lang) -> (AuthoredRun, Momen
             authored.scenario.about = replaced(&authored.scenario.about, &about, lang);
             (authored, now)
         }
-        Addition::Caption(text) => (run.authored_with(vec![Statement::Caption(untranslated(&text))]), now),
+        Addition::Caption(text) => (run.authored_with(vec![Statement::Caption(untranslated(&text).into())]), now),
         Addition::Question { text, labels, proposal } => {
             let answer =
                 |(label, expectation)| Statement::Answer(Box::new(Answer { label, expectation, mistake: None }));

@@ -5,7 +5,7 @@ use paxos_presentation::i18n::code::contract_error_text;
 use paxos_presentation::i18n::editor::EditorWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::marking::flaw_text;
-use paxos_presentation::i18n::naming::refusal_text;
+use paxos_presentation::i18n::naming::command_error_text;
 use paxos_presentation::i18n::problems::{problem_sentence, sentence_case};
 use paxos_presentation::i18n::{Lang, facts};
 use paxos_session::exercises::authored::AuthoredRun;
@@ -137,7 +137,7 @@ fn impossible_commands(run: &Session, lang: Lang) -> Vec<(u32, String)> {
     let events: Vec<(usize, &ScriptLine)> = history.commanded().map(|event| event.place).zip(commands).collect();
     let problem = |(position, event): (usize, &EventView)| {
         let EventKind::Impossible(_, error) = &event.what else { return None };
-        Some((events.iter().find(|(other, _)| *other == position)?.1.line, refusal_text(lang, error)))
+        Some((events.iter().find(|(other, _)| *other == position)?.1.line, command_error_text(lang, error)))
     };
     history.impossible().filter_map(problem).collect()
 }

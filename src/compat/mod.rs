@@ -12,7 +12,7 @@ pub mod page;
 mod spoken;
 
 pub mod chaos {
-    pub use paxos_session::chaos::{
+    pub use crate::chaos::{
         ChaosConfig as Terms, ChaosFailure as Failure, ChaosFinding as Finding, ChaosProgress as Progress,
         ChaosRun as Run, ChaosSearch as Chaos, ChaosVerdict as Verdict, SeededRng as Dice, TimedFailure as Failed,
     };
@@ -75,7 +75,7 @@ pub mod drawing_stage_marks {
 }
 #[cfg(feature = "export")]
 pub mod export {
-    pub use paxos_export::{ExportOptions as Wish, ExportScope as Part};
+    pub use crate::export::{ExportOptions as Wish, ExportScope as Part};
 }
 #[cfg(feature = "export")]
 pub mod export_picture_animation {
@@ -87,7 +87,7 @@ pub mod export_picture_diagram {
 }
 #[cfg(feature = "export")]
 pub mod export_picture_moment {
-    pub use paxos_export::picture::moment::slide_layout as arranged;
+    pub use crate::export::picture::moment::slide_layout as arranged;
 }
 pub mod i18n {
     pub mod beside {
@@ -350,22 +350,22 @@ pub mod root {
     }
 }
 pub mod scenario {
-    pub use paxos_session::scenario::protocol::zab::ScenarioService as Used;
-    pub use paxos_session::scenario::{
+    pub use crate::scenario::{
         CheckedOutcome as Outcome, CheckedQuestion as Asked, ComparisonMode as Beside, ExpectedInput as Expected,
         FoundInput as Found, ScenarioProtocol as Judging, ScriptLine as Item, Statement as What,
     };
+    pub use paxos_session::scenario::protocol::zab::ScenarioService as Used;
 }
 pub mod scenario_link {
-    pub use paxos_session::scenario::link::RunLink as Link;
+    pub use crate::scenario::link::RunLink as Link;
 }
 pub mod session {
-    pub use paxos_session::data::zookeeper::{RecipeView as RunsView, ZooKeeperClientView as ProgramView};
-    pub use paxos_session::data::{DeliveryObstacle as Obstacle, EventKind as Happening};
-    pub use paxos_session::{
+    pub use crate::session::{
         DifferenceKind as Differing, NotableEvent as Noted, OpenedLink as Opened, RunDifference as Difference,
         RunHistory as History, SessionCheck as Check,
     };
+    pub use paxos_session::data::zookeeper::{RecipeView as RunsView, ZooKeeperClientView as ProgramView};
+    pub use paxos_session::data::{DeliveryObstacle as Obstacle, EventKind as Happening};
     pub mod witness {
         pub use paxos_session::views::zookeeper_operations::{
             ClientOperation as Asked, MAX_SCANNED_EVENTS as MOST_EVENTS, OperationOutcome as End,

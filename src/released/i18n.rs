@@ -36,7 +36,20 @@ pub mod dialogs {
     pub use paxos_presentation::i18n::dialogs::DialogLabels;
 }
 pub mod facts {
-    pub use paxos_presentation::i18n::facts::{clause, sentence};
+    use super::Lang;
+    use crate::scenario::{Expectation, Settings};
+    use paxos_presentation::i18n::facts as open;
+
+    /// States one fact without a full stop. If the scenario has a comparison run, says which run the fact is about.
+    pub fn clause(lang: Lang, settings: &Settings, fact: &Expectation) -> String {
+        open::clause(lang, settings, &fact.to_open())
+    }
+
+    /// States each fact in a sentence. Consecutive facts about one of two compared protocols name it only once.
+    pub fn sentence(lang: Lang, settings: &Settings, facts: &[Expectation]) -> String {
+        let facts: Vec<_> = facts.iter().map(Expectation::to_open).collect();
+        open::sentence(lang, settings, &facts)
+    }
 }
 pub mod faults {
     pub use paxos_presentation::i18n::faults::{
@@ -61,13 +74,22 @@ pub mod lab {
     pub use paxos_presentation::i18n::lab::{LabDialogWords, LabLabels, variant_about, variant_name};
 }
 pub mod naming {
+    use super::Lang;
+    use paxos_engine::sim::{CommandError, Refusal};
+    use paxos_presentation::i18n::naming as open;
+
     #[doc(hidden)]
     pub use crate::compat::i18n_naming::*;
     pub use paxos_presentation::i18n::naming::{
         command_name, entry_name, group_list, kind_sign, kind_word, label_title, link_list, link_text, loss_word,
-        message_title, message_view_title, node_list, property_name, protocol_title, refusal_text, shortened,
-        trace_title, vote_text, with_route, with_thousands_separators,
+        message_title, message_view_title, node_list, property_name, protocol_title, shortened, trace_title, vote_text,
+        with_route, with_thousands_separators,
     };
+
+    /// Explains why a command was refused.
+    pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
+        open::refusal_text(lang, &Refusal::from_released(error.clone()))
+    }
 }
 pub mod omission {
     pub use paxos_presentation::i18n::omission::Wording;

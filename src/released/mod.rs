@@ -1,7 +1,10 @@
 //! The paths that this crate offers to programs.
 //!
-//! Each item is named here, because the internal crates also make items public for each other. The page imports from
-//! those crates directly. The command line and `tests/` use these paths, as any other program does.
+//! Each item is named here, because the internal crates also make items public for each other.
+//!
+//! The scenario's tree is open inside and closed here. So every type that holds a part of it, or has one in a
+//! signature, has a copy or a wrapper in this module, which converts with `from_open` and `to_open`. All other items
+//! are re-exports. The page, the workers and the command line use the open types, and never call this code.
 
 pub mod chaos;
 pub mod course;
@@ -12,6 +15,8 @@ pub mod explain;
 #[cfg(feature = "export")]
 pub mod export;
 pub mod i18n;
+#[cfg(feature = "page")]
+mod page;
 #[cfg(any(feature = "page", feature = "cli", feature = "checker"))]
 #[doc(hidden)]
 pub mod plan;

@@ -56,7 +56,7 @@ pub mod synod {
         pub use paxos_protocols::synod::duel::{Lasso, duel};
     }
     pub mod livelock {
-        pub use paxos_session::scenario::livelock::Livelock;
+        pub use crate::released::scenario::search::Livelock;
     }
     pub mod words {
         pub use paxos_presentation::i18n::words::synod::{

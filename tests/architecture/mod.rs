@@ -93,10 +93,7 @@ const MAX_EXCEPTIONS: usize = 4;
 const MAX_FILES_ASKING_FOR_CODE: [(&str, usize); 2] = [("runs_code", 15), ("RUNS_CODE", 8)];
 
 /// The ways to reach a value that poses as another, each with the only file that may do so.
-const DISGUISES: [(&str, &str); 2] = [
-    ("Expectation::Log", "crates/session/src/scenario/assertion.rs"),
-    ("carried_settings", "crates/engine/src/node/variant.rs"),
-];
+const DISGUISES: [(&str, &str); 1] = [("carried_settings", "crates/engine/src/node/variant.rs")];
 
 /// The root and the protocols link the browser's crates, so Cargo cannot keep them out of these folders.
 const WITHOUT_BROWSER: &[&str] =
@@ -357,6 +354,27 @@ fn only_one_file_knows_that_a_value_poses_as_another() {
     for (text, file) in DISGUISES {
         assert_eq!(files_containing(&texts, text), [file], "{text}");
     }
+}
+
+/// The linker then leaves the conversions out of the page and the workers.
+#[test]
+fn the_page_and_the_workers_never_call_the_boundary() {
+    let offered = fs::read_dir(root().join("src/released")).expect("a folder");
+    let names = offered.map(|entry| entry.expect("a file").file_name().to_string_lossy().replace(".rs", ""));
+    let mut modules: Vec<String> = names.filter(|name| name != "page").collect();
+    modules.push("released".to_owned());
+    let mut problems = Vec::new();
+    for source in SOURCES.iter().filter(|source| !is_forward(&source.file) && !source.file.ends_with("/lib.rs")) {
+        for path in source.paths.iter().filter(|_| !source.file.starts_with("root/bin")) {
+            if path[0] == "root" && path.get(1).is_some_and(|module| modules.contains(module)) {
+                problems.push(format!("{} imports {}", source.file, path.join("::")));
+            }
+        }
+        for word in source.words.iter().filter(|word| ["into_released", "from_released"].contains(&word.as_str())) {
+            problems.push(format!("{} calls {word}", source.file));
+        }
+    }
+    assert_none(problems);
 }
 
 /// Every further feature would make Cargo compile these crates again.

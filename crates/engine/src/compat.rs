@@ -1,8 +1,8 @@
-//! Released methods that have a new name. Nothing in this project uses them.
+//! Released methods that have a new name, and two released refusals. Only programs need them.
 
 use crate::node::{Label, NodeId, Protocol, Quorums, Slot, Value};
 use crate::search::{Cluster, Model, Question, Search};
-use crate::sim::{Event, Moment, ReplayedStep, Simulation, Timeline};
+use crate::sim::{CommandError, Event, ExerciseRule, Moment, Refusal, ReplayedStep, Simulation, Timeline};
 use crate::specs::ProtocolName;
 use crate::world::{
     Broadcasts, Ledger, NodeHost, OrderViolation, PrimaryOrder, Property, Reads, SessionGuarantee, SessionViolation,
@@ -168,5 +168,37 @@ impl ProtocolName {
     #[deprecated = "use `has_connections` or `has_leader_oracle`"]
     pub fn broadcasts(self) -> bool {
         self.has_connections()
+    }
+}
+
+/// Programs have seen these two refusals as limits on moves that no exercise has. The list belongs in `src/released`,
+/// but `Display` needs it, and only this crate can implement that.
+const REFUSALS_AS_LIMITS: [(Refusal, u32); 2] = [(Refusal::FutureMessage, 0), (Refusal::NoEdit, u32::MAX - 3)];
+
+impl ExerciseRule {
+    #[doc(hidden)]
+    pub fn released_meaning(self) -> Option<Refusal> {
+        let (refusal, _) = REFUSALS_AS_LIMITS.into_iter().find(|(_, limit)| self == Self::Moves(*limit))?;
+        Some(refusal)
+    }
+}
+
+impl Refusal {
+    /// Returns the error that a program sees. A reason that it has no variant for crosses as its English text.
+    pub fn into_released(self) -> CommandError {
+        match self {
+            Self::Command(error) => error,
+            _ if let Some((_, limit)) = REFUSALS_AS_LIMITS.into_iter().find(|(refusal, _)| *refusal == self) => {
+                CommandError::AgainstRules(ExerciseRule::Moves(limit))
+            }
+            _ => CommandError::Refused(self.to_string()),
+        }
+    }
+
+    pub fn from_released(error: CommandError) -> Self {
+        match error {
+            CommandError::AgainstRules(rule) if let Some(refusal) = rule.released_meaning() => refusal,
+            _ => Self::Command(error),
+        }
     }
 }

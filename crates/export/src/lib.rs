@@ -8,17 +8,16 @@
 //! This crate is internal, and any release may change it. Programs use `paxos-playground`.
 
 pub mod chain_object;
-mod compat;
 mod departures;
 mod event_object;
 mod events;
-mod json;
-mod mermaid;
+pub mod json;
+pub mod mermaid;
 pub mod picture;
-mod plantuml;
+pub mod plantuml;
 mod range;
 mod sequence;
-mod shiviz;
+pub mod shiviz;
 pub mod tla;
 mod words;
 
@@ -29,11 +28,12 @@ use paxos_session::Session;
 use std::error::Error;
 use std::fmt;
 
-/// Nine of the formats. The array's length is public and cannot grow; [`formats`] returns all of them.
-pub const FORMATS: [&Format; 9] = [
+/// All formats, in the order in which users see them.
+pub const FORMATS: &[&Format] = &[
     &picture::moment::FORMAT,
     &picture::diagram::FORMAT,
     &picture::animation::FORMAT,
+    &picture::strip::FORMAT,
     &mermaid::FORMAT,
     &plantuml::FORMAT,
     &shiviz::FORMAT,
@@ -41,12 +41,6 @@ pub const FORMATS: [&Format; 9] = [
     &tla::MODULE,
     &tla::CONFIGURATION,
 ];
-
-/// Returns all formats, in the order in which users see them.
-pub fn formats() -> Vec<&'static Format> {
-    let (pictures, others) = FORMATS.split_at(3);
-    [pictures, &[&picture::strip::FORMAT], others].concat()
-}
 
 /// An export format.
 pub struct Format {
@@ -148,7 +142,7 @@ impl Error for ExportError {}
 impl Format {
     /// Looks up a format by name.
     pub fn of(word: &str) -> Option<&'static Self> {
-        formats().into_iter().find(|format| format.word == word)
+        FORMATS.iter().copied().find(|format| format.word == word)
     }
 
     /// Exports the run, without playing any further events.

@@ -4,7 +4,7 @@ use crate::common::long::usual_or_long;
 use boon::{Compiler, Schemas};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Moment;
-use paxos_export::{ExportError, ExportOptions, Format, formats};
+use paxos_export::{ExportError, ExportOptions, FORMATS, Format};
 use paxos_session::scenario::{gallery, parse};
 use paxos_session::{EventKind, Session};
 use serde_json::{Value, json};
@@ -333,7 +333,7 @@ fn vector_clocks_match_the_happened_before_relation() {
 fn every_lesson_exports_to_every_applicable_format() {
     for (index, one) in gallery().iter().enumerate() {
         let session = played(one.text);
-        for format in formats() {
+        for format in FORMATS {
             for &chinese in usual_or_long(&[index % 2 == 1][..], &[false, true]) {
                 let is_acceptable = match format.write(&session, &ExportOptions { chinese, ..ALL }) {
                     Ok(text) => !text.is_empty(),

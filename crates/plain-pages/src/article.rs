@@ -5,7 +5,7 @@ use crate::figures::Figure;
 use crate::manual::{opening, text_inside};
 use crate::page::{PREVIEW, Page, root_of};
 use anyhow::Result;
-use paxos_playground::i18n::Lang;
+use paxos_presentation::i18n::Lang;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, html};
 
 pub fn path(lang: Lang) -> &'static str {

@@ -5,13 +5,13 @@ use crate::page::{escaped, root_of};
 use anyhow::{Context, Result};
 use paxos_export::picture::poster::{PosterOptions, poster};
 use paxos_export::picture::strip::printout;
-use paxos_playground::course::lessons;
-use paxos_playground::scenario::{gallery, parse};
-use paxos_playground::session::Session;
+use paxos_presentation::course::lessons;
 use paxos_presentation::drawing::fixed::HEIGHTS;
 use paxos_presentation::drawing::stage::scope::{StageScope, scope_of};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::frame::FrameWords;
+use paxos_session::Session;
+use paxos_session::scenario::{gallery, parse};
 
 /// Writes a poster for each address of the gallery and of the lessons. `shell.js` shows them.
 pub fn write_for_addresses(site: &Site) -> Result<()> {

@@ -4,12 +4,12 @@ use crate::Site;
 use crate::figures::Figure;
 use crate::page::{PREVIEW, Page, escaped, root_of};
 use anyhow::{Context, Result};
-use paxos_playground::course::{Lesson, chapters, lessons, level_chapters};
-use paxos_playground::export::{ExportOptions, Format};
-use paxos_playground::i18n::Lang;
-use paxos_playground::i18n::shell::{bilingual, words};
-use paxos_playground::scenario::{Bilingual, Inline, Scenario, ScriptLine, Statement, first_scenario, inlines, parse};
-use paxos_playground::session::{QuestionView, Session};
+use paxos_export::{ExportOptions, Format};
+use paxos_presentation::course::{Lesson, chapters, lessons, level_chapters};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::{bilingual, words};
+use paxos_session::scenario::{Bilingual, Inline, Scenario, ScriptLine, Statement, first_scenario, inlines, parse};
+use paxos_session::{QuestionView, Session};
 
 pub fn folder(lang: Lang) -> &'static str {
     lang.pick("lessons/", "lessons/zh/")
@@ -186,7 +186,7 @@ fn story(played: &Played, lang: Lang) -> String {
         Statement::Ask(_) if !played.lesson.is_exercise() => {
             played.questions.iter().find(|it| it.line == line.line).map(|it| question(played, it, lang))
         }
-        other => other.caption().map(|caption| format!("<p>{}</p>\n", markup(text(lang, &caption)))),
+        other => other.shown_text().map(|caption| format!("<p>{}</p>\n", markup(text(lang, caption)))),
     };
     played.run.scenario().body.iter().filter_map(part).collect()
 }

@@ -16,7 +16,7 @@ mod png;
 
 use anyhow::{Context, Result};
 use page::Page;
-use paxos_playground::i18n::Lang;
+use paxos_presentation::i18n::Lang;
 use std::path::PathBuf;
 
 pub struct Site {

@@ -3,9 +3,9 @@
 use crate::Site;
 use crate::page::{PREVIEW, Page};
 use anyhow::{Context, Result};
-use paxos_playground::i18n::Lang;
-use paxos_playground::scenario::parse;
-use paxos_playground::session::{LinkOptions, Session};
+use paxos_presentation::i18n::Lang;
+use paxos_session::scenario::parse;
+use paxos_session::{LinkOptions, Session};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd, html};
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -1,6 +1,6 @@
 //! The head and the navigation that all pages share.
 
-use paxos_playground::i18n::Lang;
+use paxos_presentation::i18n::Lang;
 
 /// The picture of pages that have none of their own.
 pub const PREVIEW: &str = "www/preview.png";

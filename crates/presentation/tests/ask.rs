@@ -1,7 +1,7 @@
 //! Questions and exercises: their syntax, how a session judges them, and the flaws that a review finds.
 
 use crate::common::tasks::{FOUR_MOVES, TWO_MOVES, act, handed_in, manual, played, question, start, timed};
-use paxos_engine::sim::{CommandError, Moment};
+use paxos_engine::sim::Moment;
 use paxos_presentation::i18n::problems::problem_text;
 use paxos_presentation::i18n::{Lang, facts};
 use paxos_session::scenario::{AnswerTarget, format, parse};
@@ -150,7 +150,7 @@ fn the_rules_refuse_moves() {
         (wipes, "crash n2\nwipe n2", "wipe n3", "only one wiped disk"),
     ] {
         let error = act(&mut played(&text, allowed), refused).expect_err(refused);
-        assert!(matches!(error, CommandError::AgainstRules(_)) && error.to_string().contains(why), "{error}");
+        assert!(error.word() == "against-rules" && error.to_string().contains(why), "{error}");
     }
 }
 

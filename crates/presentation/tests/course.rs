@@ -42,7 +42,8 @@ fn played_out(scenario: Scenario) -> Session {
 /// Returns the captions, questions and answers, except for answers that only name something on the stage.
 fn body_texts(scenario: &Scenario) -> impl Iterator<Item = &Bilingual> {
     scenario.body.iter().filter_map(|line| match &line.what {
-        Statement::Caption(text) | Statement::Prompt(text) | Statement::Because(text) => Some(text),
+        Statement::Caption(caption) | Statement::Prompt(caption) => Some(&caption.text),
+        Statement::Because(text) => Some(text),
         Statement::Ask(ask) => Some(&ask.text),
         Statement::Answer(answer) => Some(&answer.label.text).filter(|text| text.en.is_some() || text.zh.is_some()),
         _ => None,

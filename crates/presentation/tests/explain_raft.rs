@@ -3,7 +3,7 @@
 use crate::common::raft::{Cluster, mixed_cluster};
 use paxos_engine::world::Property;
 use paxos_presentation::explain::{breach_text, sentences};
-use paxos_presentation::i18n::{Lang, naming::refusal_text};
+use paxos_presentation::i18n::{Lang, naming::command_error_text};
 use paxos_session::chaos::run;
 use paxos_session::scenario::parse;
 use paxos_session::{EventKind, EventView, Session};
@@ -42,8 +42,8 @@ fn a_transfer_without_its_setting_is_refused_in_both_languages() {
     session.play_out();
     let (_, event) = session.history().impossible().next().expect("a refusal");
     let EventKind::Impossible(_, error) = &event.what else { panic!("{event:?}") };
-    assert!(refusal_text(Lang::En, error).contains("the setting “transfer”"));
-    assert!(refusal_text(Lang::Zh, error).contains("“transfer”设置"));
+    assert!(command_error_text(Lang::En, error).contains("the setting “transfer”"));
+    assert!(command_error_text(Lang::Zh, error).contains("“transfer”设置"));
 }
 
 #[test]

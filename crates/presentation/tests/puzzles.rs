@@ -26,8 +26,8 @@ fn searched(run: &Session) -> PuzzleSearch {
 fn each_puzzle_has_its_texts_in_both_languages_and_a_lesson() {
     for puzzle in PUZZLES {
         let scenario = scenario(puzzle);
-        let goal = scenario.body.iter().find_map(|line| line.what.caption()).expect("a goal");
-        for text in [&scenario.title, &scenario.about, &goal, scenario.takeaway().expect("a takeaway")] {
+        let goal = scenario.body.iter().find_map(|line| line.what.shown_text()).expect("a goal");
+        for text in [&scenario.title, &scenario.about, goal, scenario.takeaway().expect("a takeaway")] {
             assert!(text.en.is_some() && text.zh.is_some(), "{}: {text:?}", puzzle.id);
         }
         let first = PUZZLES.iter().find(|other| other.group == puzzle.group).expect("a group");

@@ -50,7 +50,7 @@ fn captions(scenario: &Scenario) -> Vec<(&ScriptLine, &Bilingual)> {
     let items = scenario.body.iter();
     items
         .filter_map(|item| match &item.what {
-            Statement::Caption(words) => Some((item, words)),
+            Statement::Caption(caption) => Some((item, &caption.text)),
             _ => None,
         })
         .collect()

@@ -4,7 +4,7 @@ use super::{Cli, color};
 use clap::builder::StyledStr;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ColorChoice, Command, CommandFactory, Error, FromArgMatches, ValueEnum};
-use paxos_playground::scenario::closest;
+use paxos_session::scenario::closest;
 use std::ffi::OsString;
 use std::sync::LazyLock;
 

@@ -11,9 +11,8 @@ use super::threads::ThreadArgs;
 use super::values::number;
 use super::{describe, help};
 use clap::{Args, ValueHint};
-use paxos_playground::chaos::MAX_EVENTS;
-use paxos_playground::chaos::{self, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_TRIALS};
-use paxos_playground::scenario::format;
+use paxos_session::chaos::{self, ChaosFinding, ChaosProgress, ChaosSearch, ChaosVerdict, MAX_EVENTS, MAX_TRIALS};
+use paxos_session::scenario::format;
 use serde::Serialize;
 use std::ffi::OsString;
 

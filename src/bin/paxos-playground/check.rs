@@ -13,18 +13,17 @@ use super::threads::ThreadArgs;
 use super::values::number;
 use clap::builder::StyledStr;
 use clap::{Args, ValueHint};
-use paxos_playground::engine::node::{self, MAX_VALUE_CHARS};
-use paxos_playground::engine::search::{Cluster, MAX_REQUESTS, Question, ScheduleLimits, SearchBudget, ThreadSafe};
-use paxos_playground::engine::world::Step;
-use paxos_playground::i18n::captions::closing_caption;
-use paxos_playground::i18n::omission::Wording;
-use paxos_playground::protocols::ProtocolName;
-use paxos_playground::scenario::{
-    Bilingual, Expectation, ProtocolVisitor, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, Unplayable,
-    format, quoted,
+use paxos_engine::node::{self, MAX_VALUE_CHARS};
+use paxos_engine::search::{Cluster, MAX_REQUESTS, Question, ScheduleLimits, SearchBudget, ThreadSafe};
+use paxos_engine::specs::ProtocolName;
+use paxos_engine::world::Step;
+use paxos_presentation::i18n::omission::Wording;
+use paxos_protocols::with_protocol;
+use paxos_session::chaos::captions::closing_caption;
+use paxos_session::scenario::{
+    Bilingual, Expectation, Scenario, ScenarioProtocol, Scheduled, ScriptLine, Statement, Unplayable, format, quoted,
 };
-use paxos_playground::session::{CheckFrom, GoalOptions, Session};
-use paxos_session::saturated;
+use paxos_session::{CheckFrom, GoalOptions, Session, saturated};
 use std::borrow::Cow;
 use std::ffi::OsString;
 use std::time::Instant;
@@ -146,19 +145,6 @@ enum PlannedCheck {
     Done(CliSearchReport),
 }
 
-struct PlannedSearch<'a> {
-    options: &'a CheckArgs,
-    questions: Vec<Question>,
-}
-
-impl ProtocolVisitor for PlannedSearch<'_> {
-    type Output = CliSearchReport;
-
-    fn visit<P: ScenarioProtocol + ThreadSafe>(self, scenario: &Scenario) -> CliSearchReport {
-        self.options.run_search::<P>(scenario, &self.questions)
-    }
-}
-
 pub fn main(args: &CheckArgs) -> Result<CliOutcome, CliError> {
     let input = input::read(&args.file)?;
     if args.goal {
@@ -218,7 +204,7 @@ impl CheckArgs {
     fn run(&self, located: &LocatedScenario, task: PlannedCheck) -> CliSearchReport {
         match task {
             PlannedCheck::Search(questions) => {
-                located.scenario.visit_protocol(PlannedSearch { options: self, questions })
+                with_protocol!(located.scenario.settings.protocol, P => self.run_search::<P>(&located.scenario, &questions))
             }
             PlannedCheck::Done(found) => found,
         }
@@ -397,7 +383,7 @@ fn allowed(scenario: &Scenario, limits: ScheduleLimits) -> String {
 fn describe_schedule(schedule: Result<Scheduled, Unplayable>, caption: Option<Bilingual>) -> ScheduleText {
     match schedule {
         Ok(Scheduled { mut scenario, places }) => {
-            let said = caption.map(|words| ScriptLine { at: None, what: Statement::Caption(words), line: 0 });
+            let said = caption.map(|words| ScriptLine { at: None, what: Statement::Caption(words.into()), line: 0 });
             scenario.body.extend(said);
             let text = format(&scenario);
             ScheduleText { lines: Scheduled { scenario, places }.lines(), scenario: Some(text) }

@@ -1,13 +1,13 @@
 //! Describes states and schedules in sentences.
 
 use super::output::printable;
-use paxos_playground::engine::node::{ContractError, NodeId, Quorums, Value, Vote};
-use paxos_playground::engine::world::{CastVote, Property, Violation};
-use paxos_playground::i18n::Lang;
-use paxos_playground::i18n::code::{code_violation_text, contract_error_text};
-use paxos_playground::i18n::terms::term_violation_text;
-use paxos_playground::scenario::{Expectation, Settings, format_expectation, quoted};
-use paxos_playground::session::{ChosenView, ExpectationView, Session, View};
+use paxos_engine::node::{ContractError, NodeId, Quorums, Value, Vote};
+use paxos_engine::world::{CastVote, Property, Violation};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::code::{code_violation_text, contract_error_text};
+use paxos_presentation::i18n::terms::term_violation_text;
+use paxos_session::scenario::{Expectation, Settings, format_expectation, quoted};
+use paxos_session::{ChosenView, ExpectationView, Session, View};
 
 /// Describes a likely slip in a user's code, without a final full stop.
 pub fn code_warning(warning: &ContractError) -> String {
@@ -18,7 +18,7 @@ pub fn code_warning(warning: &ContractError) -> String {
 /// Explains why an expectation failed after `position` events.
 pub fn failure(expected: &ExpectationView, session: &Session, position: usize) -> String {
     let (expectation, run) = match (&expected.expectation, session.comparison()) {
-        (both @ Expectation::Beside(inner), Some(comparison)) if both.is_beside() => (&**inner, comparison),
+        (Expectation::Beside(inner), Some(comparison)) => (&**inner, comparison),
         (expectation, _) => (expectation, session),
     };
     match expectation {
@@ -143,8 +143,8 @@ fn value(value: &Value) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use paxos_playground::engine::node::Ballot;
-    use paxos_playground::engine::world::{Chosen, LearnedValue};
+    use paxos_engine::node::Ballot;
+    use paxos_engine::world::{Chosen, LearnedValue};
 
     /// Builds the violations directly, because a correct run never reaches them.
     #[test]

@@ -1,9 +1,9 @@
 //! Reports how the runs of two protocols differ.
 
-use paxos_playground::i18n::Lang;
-use paxos_playground::i18n::comparison::describe_difference;
-use paxos_playground::i18n::naming::protocol_title;
-use paxos_playground::session::{RunDifference, Session};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::comparison::describe_difference;
+use paxos_presentation::i18n::naming::protocol_title;
+use paxos_session::{RunDifference, Session};
 use serde::Serialize;
 
 #[derive(Clone, Debug, Serialize)]

@@ -5,9 +5,9 @@ use super::output::{self, CliError, CliOutcome};
 use super::{help, input};
 use clap::builder::{PossibleValue, TypedValueParser};
 use clap::{Arg, Args, Command};
-use paxos_playground::course::levels;
-use paxos_playground::protocols::ProtocolName;
-use paxos_playground::scenario::{GalleryEntry, closest, gallery, parse};
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::course::levels;
+use paxos_session::scenario::{GalleryEntry, closest, gallery, parse};
 use std::ffi::OsStr;
 use std::io::{self, IsTerminal};
 

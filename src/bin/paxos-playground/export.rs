@@ -8,12 +8,14 @@ use super::values::number;
 use super::{gif, help, png};
 use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueHint};
-use paxos_playground::engine::sim::Moment;
-use paxos_playground::export::picture::gif::FORMAT as GIF;
-use paxos_playground::export::picture::{animation, diagram, stills};
-use paxos_playground::export::{ExportError, ExportOptions, ExportScope, Format};
-use paxos_playground::scenario::parse_moment;
-use paxos_playground::session::Session;
+use paxos_engine::sim::Moment;
+use paxos_export::picture::animation;
+use paxos_export::picture::diagram;
+use paxos_export::picture::gif::FORMAT as GIF;
+use paxos_export::picture::stills;
+use paxos_export::{ExportError, ExportOptions, ExportScope, Format};
+use paxos_session::Session;
+use paxos_session::scenario::parse_moment;
 use std::ffi::OsString;
 use std::fs;
 use std::io::IsTerminal;
@@ -331,7 +333,7 @@ fn select_scenario(input: &InputFile, line: Option<u32>) -> Result<&LocatedScena
 
 fn formats() -> impl Iterator<Item = &'static Format> {
     let (pictures, texts): (Vec<&Format>, Vec<_>) =
-        paxos_playground::export::formats().into_iter().partition(|format| is_picture(format));
+        paxos_export::FORMATS.iter().copied().partition(|format| is_picture(format));
     pictures.into_iter().chain([&GIF]).chain(texts)
 }
 

@@ -3,9 +3,9 @@
 use super::cancellation;
 use super::png::Renderer;
 use super::progress::Progress;
-use paxos_playground::export::picture::gif::{Film, GifEncoder, MAX_EVENTS, MAX_SECONDS};
-use paxos_playground::export::{ExportError, ExportOptions};
-use paxos_playground::session::Session;
+use paxos_export::picture::gif::{Film, GifEncoder, MAX_EVENTS, MAX_SECONDS};
+use paxos_export::{ExportError, ExportOptions};
+use paxos_session::Session;
 
 /// Returns the file, or `None` after Ctrl-C.
 pub fn make(run: &Session, options: &ExportOptions) -> Result<Option<Vec<u8>>, String> {

@@ -8,12 +8,11 @@ use super::memory;
 use super::output::{self, CliError, CliOutcome};
 use super::progress::Progress;
 use super::report::{LocatedReport, counted, duration, grouped, numbered, print_json};
-use paxos_playground::engine::search::SearchBudget;
-use paxos_playground::protocols::{BudgetUnit, ProtocolName};
-use paxos_playground::scenario::{format, format_expectation, quoted};
-use paxos_playground::session::{CheckFrom, GoalOptions, GoalScope, GoalSearch, GoalVerdict, Session};
+use paxos_engine::search::SearchBudget;
+use paxos_engine::specs::{BudgetUnit, ProtocolName};
 use paxos_presentation::i18n::{Lang, puzzles};
-use paxos_session::scenario::EditBudget;
+use paxos_session::scenario::{EditBudget, format, format_expectation, quoted};
+use paxos_session::{CheckFrom, GoalOptions, GoalScope, GoalSearch, GoalVerdict, Session};
 use serde::Serialize;
 
 /// The number of states to explore between checks of time and memory.

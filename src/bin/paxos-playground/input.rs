@@ -3,9 +3,8 @@
 use super::document::{DocumentKind, Excerpt, FIRST_LINE};
 use super::output::{self, CliError};
 use super::tips;
-use paxos_playground::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all};
-use paxos_playground::session::Session;
-use paxos_session::scenario::with_line_feeds;
+use paxos_session::Session;
+use paxos_session::scenario::{Bilingual, Problem, Scenario, ScenarioError, parse_all, with_line_feeds};
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};

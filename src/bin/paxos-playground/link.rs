@@ -4,8 +4,8 @@ use super::color::{LINK, paint};
 use super::output::{self, CliError, CliOutcome};
 use super::{help, input};
 use clap::{Args, ValueHint};
-use paxos_playground::scenario::{Scenario, Statement, parse};
-use paxos_playground::session::{LinkOptions, Session};
+use paxos_session::scenario::{Scenario, Statement, parse};
+use paxos_session::{LinkOptions, Session};
 use std::ffi::OsString;
 
 const EXAMPLES: &[&str] = &["paxos-playground link duel.paxos --base https://example.org/paxos/"];

@@ -10,14 +10,15 @@ use super::{help, tips};
 use clap::ArgAction;
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
-use paxos_playground::chaos::TEST_SEED;
-use paxos_playground::course::mark::{ClassMarker, MAX_ROWS, Mark, MarkError, Submission, read_class_list, to_csv};
-use paxos_playground::i18n::Lang;
-use paxos_playground::scenario::parse;
-use paxos_playground::session::Session;
-use paxos_presentation::course::mark::MAX_SEEDS;
+use paxos_presentation::course::mark::{
+    ClassMarker, MAX_ROWS, MAX_SEEDS, Mark, MarkError, Submission, read_class_list, to_csv,
+};
 use paxos_presentation::course::practice::Deck;
 use paxos_presentation::course::text_of_address;
+use paxos_presentation::i18n::Lang;
+use paxos_session::Session;
+use paxos_session::chaos::TEST_SEED;
+use paxos_session::scenario::parse;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::{OsStr, OsString};

@@ -3,15 +3,14 @@
 use super::describe;
 use super::differences::{DifferenceReport, differences_by};
 use super::review::ReviewReport;
+use paxos_engine::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, RunLength, digest_text};
+use paxos_engine::world::Property;
 use paxos_export::chain_object::ChainList;
-use paxos_playground::engine::sim::{Command, CommandError, MAX_EVENTS, Moment, QUIET_LIMIT_TICKS, RunLength};
-use paxos_playground::engine::world::Property;
-use paxos_playground::explain::sentences;
-use paxos_playground::i18n::Lang;
-use paxos_playground::protocols::log::{FixedMembership, Misread};
-use paxos_playground::scenario::{Expectation, Scenario, ScriptLine, Statement, format_command};
-use paxos_playground::session::{EventKind, ExpectationView, Session, View, digest_text};
-use paxos_session::scenario::Assertion;
+use paxos_presentation::explain::sentences;
+use paxos_presentation::i18n::Lang;
+use paxos_protocols::log::{FixedMembership, Misread};
+use paxos_session::scenario::{Expectation, Scenario, ScriptLine, Statement, format_command};
+use paxos_session::{EventKind, ExpectationView, Session, View};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of events in a transcript.
@@ -259,7 +258,7 @@ fn explained_transcript(session: &Session, detail: Transcript) -> Option<String>
         Transcript::All => Session::transcript_with,
         Transcript::WithoutPings => Session::transcript_without_pings,
     };
-    Some(transcript(session, MAX_TRANSCRIPT_EVENTS, |session, position, event| {
+    Some(transcript(session, MAX_TRANSCRIPT_EVENTS, &|session, position, event| {
         let view = session.sampled_view(Some(position + 1), MAX_VIEW_MESSAGES);
         let reasons = sentences(Lang::En, event, session.history(), &view).into_iter();
         reasons.map(|sentence| format!("why: {} {}", sentence.lead, sentence.why)).collect()
@@ -396,15 +395,14 @@ fn takes_time(expectation: &Expectation) -> bool {
         Expectation::Chosen(_)
         | Expectation::Slot(..)
         | Expectation::Learned(_, Some(_))
-        | Expectation::Accepted(_, Some(_)) => true,
+        | Expectation::Accepted(_, Some(_))
+        | Expectation::VotedFor(..) => true,
         Expectation::Store(_, pair) => !pair.as_str().trim_end().ends_with('='),
         Expectation::Applied(_, count) => *count > 0,
         Expectation::Answered(_, count) => *count > 0,
         Expectation::Told(..) | Expectation::ToldTimes(_, _, 1..) | Expectation::Exists(_, _, true) => true,
-        Expectation::Beside(subject) => match expectation.assertion() {
-            Assertion::Quantified(quantifier, subject) => quantifier.wants_example() && takes_time(subject),
-            _ => takes_time(subject),
-        },
+        Expectation::Beside(subject) => takes_time(subject),
+        Expectation::Quantified(quantifier, subject) => quantifier.wants_example() && takes_time(subject),
         _ => false,
     }
 }
@@ -412,7 +410,7 @@ fn takes_time(expectation: &Expectation) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use paxos_playground::scenario::parse;
+    use paxos_session::scenario::parse;
 
     /// Simulates a limit of ten events. Reaching the real limit is slow, so only `./dev test long` tests that.
     #[test]

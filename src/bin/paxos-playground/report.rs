@@ -7,11 +7,11 @@ use super::input::InputFile;
 use super::output::{self, CliError, CliOutcome, printable};
 use super::play::{BranchEnd, PlayedScenario};
 use super::review::ReviewReport;
+use paxos_engine::node::{NodeId, Slot};
+use paxos_engine::sim::Moment;
 use paxos_export::chain_object::ChainList;
-use paxos_playground::engine::node::{NodeId, Slot};
-use paxos_playground::engine::sim::Moment;
-use paxos_playground::i18n::naming::with_thousands_separators;
-use paxos_playground::session::{ChosenView, View};
+use paxos_presentation::i18n::naming::with_thousands_separators;
+use paxos_session::{ChosenView, View};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

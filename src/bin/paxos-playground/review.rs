@@ -1,12 +1,11 @@
 //! Formats a scenario's judged questions and exercise for `run`, as text and as JSON.
 
 use super::report::{counted, grouped};
-use paxos_playground::i18n::{Lang, facts};
-use paxos_playground::scenario::{Settings, format_expectation};
-use paxos_playground::session::{AnswerView, ExerciseView, Flaw, QuestionView, Review, Session};
-use paxos_session::Slice;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::facts;
 use paxos_session::puzzles::{PuzzleSearch, PuzzleVerdict};
-use paxos_session::scenario::EditBudget;
+use paxos_session::scenario::{EditBudget, Settings, format_expectation};
+use paxos_session::{AnswerView, ExerciseView, Flaw, QuestionView, Review, Session, Slice};
 use serde::Serialize;
 
 /// The fields that `--json` adds for a scenario with `ask` lines.

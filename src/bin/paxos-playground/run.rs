@@ -10,8 +10,8 @@ use super::report::{FileReport, FilesReport, LocatedReport, NamedReport, RunRepo
 use super::review::ReviewReport;
 use super::{files, help, tutorial};
 use clap::{Args, ValueHint};
-use paxos_playground::engine::world::Property;
-use paxos_playground::scenario::{Statement, reveal_blanks};
+use paxos_engine::world::Property;
+use paxos_session::scenario::{Statement, reveal_blanks};
 use std::ffi::{OsStr, OsString};
 
 const EXAMPLES: &[&str] = &[

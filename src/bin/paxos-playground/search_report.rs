@@ -8,12 +8,12 @@ use super::progress::Progress;
 use super::report::{counted, duration, grouped, numbered};
 use super::values::number;
 use clap::Args;
-use paxos_engine::search::Milestone;
-use paxos_playground::engine::search::{
-    Bound, Bounds, Claim, Coverage, Model, ScheduleLimits, Search, SearchVerdict, SharedModel, collision_chance,
+use paxos_engine::search::{
+    Bound, Bounds, Claim, Coverage, Milestone, Model, ScheduleLimits, Search, SearchVerdict, SharedModel,
+    collision_chance,
 };
-use paxos_playground::i18n::omission::Wording;
-use paxos_playground::session::{Omission, Shortfall};
+use paxos_presentation::i18n::omission::Wording;
+use paxos_session::{Omission, Shortfall};
 use serde::Serialize;
 use std::time::{Duration, Instant};
 

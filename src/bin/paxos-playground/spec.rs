@@ -6,10 +6,8 @@ use super::search_report::{BoundArgs, EXIT_STATUS_HELP, ScheduleText, search};
 use super::threads::ThreadArgs;
 use super::values::{keyword, number};
 use clap::Args;
-use paxos_playground::engine::node::Quorums;
-use paxos_playground::engine::search::spec::paxos::{
-    Constants, ConstantsError, MAX_ACCEPTORS, Paxos, SpecMistake, SpecQuestion,
-};
+use paxos_engine::node::Quorums;
+use paxos_engine::search::spec::paxos::{Constants, ConstantsError, MAX_ACCEPTORS, Paxos, SpecMistake, SpecQuestion};
 
 const EXAMPLES: &[&str] = &[
     "paxos-playground spec paxos --acceptors 3 --values 2 --ballots 2",

@@ -10,14 +10,14 @@ use super::report::{LocatedReport, print_json};
 use super::values::number;
 use super::{help, tips};
 use clap::{Args, ValueEnum, ValueHint};
-use paxos_playground::engine::node::NodeId;
-use paxos_playground::engine::sim::Site;
-use paxos_playground::i18n::Lang;
-use paxos_playground::plan::{
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::Site;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::plan::{
     Answer, ConfiguredCluster, CountedVerdicts, DEFAULT_SEEDS, Failure, Finding, MAX_SEEDS, Row, SiteOutcome, Spread,
     Survey, Table,
 };
-use paxos_playground::scenario::{Scenario, format};
+use paxos_session::scenario::{Scenario, format};
 use serde::Serialize;
 use std::ffi::OsString;
 use unicode_width::UnicodeWidthStr;

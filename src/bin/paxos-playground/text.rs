@@ -3,7 +3,7 @@
 use super::output::{self, CliError, CliOutcome};
 use super::{help, input};
 use clap::Args;
-use paxos_playground::session::Session;
+use paxos_session::Session;
 use std::ffi::OsString;
 
 const EXAMPLES: &[&str] = &[

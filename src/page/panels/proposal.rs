@@ -33,6 +33,6 @@ impl ProposalReader {
             ValueError::Control(_) => words.value_control.to_owned(),
         })?;
         let command = Command::Propose { node: self.node, value, crash_after: None };
-        self.refusal.of(&command).map_or(Ok(command), |error| Err(refusal_text(self.lang, &error)))
+        self.refusal.refusal_of(&command).map_or(Ok(command), |error| Err(refusal_text(self.lang, &error)))
     }
 }

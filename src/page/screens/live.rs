@@ -90,7 +90,9 @@ fn log_hint(controller: &RunController, page: &PageState) -> Html {
     let (words, view, refusal) = (LiveWords::of(page.lang), &page.shown.view, controller.command_validator());
     let all =
         Value::new(&suggestion(view, page.lang)).map(|request| live::suggestions(view, request)).unwrap_or_default();
-    let Some(command) = all.into_iter().find(|command| refusal.of(command).is_none()) else { return Html::default() };
+    let Some(command) = all.into_iter().find(|command| refusal.refusal_of(command).is_none()) else {
+        return Html::default();
+    };
     let label = match &command {
         Command::Restart(node) => fill(words.restart, &[("node", node)]),
         Command::Propose { node, value, .. } => fill(words.request, &[("node", node), ("value", &value.as_str())]),

@@ -12,7 +12,7 @@ use super::route::{CourseScreen, Screen};
 use super::storage::StorageError;
 use super::tour::Tour;
 use super::workbench::Workbench;
-use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_engine::sim::{Command, Moment, Refusal};
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::i18n::Lang;
 use paxos_session::scenario::link::LinkError;
@@ -102,7 +102,7 @@ pub struct RunMetadata {
 
 impl RunMetadata {
     pub(crate) fn of(scenario: &Scenario, run: u32) -> Self {
-        let captioned = scenario.body.iter().any(|item| item.what.caption().is_some());
+        let captioned = scenario.body.iter().any(|item| item.what.shown_text().is_some());
         let is_live = !captioned && super::live::is_live(scenario);
         let has_sites = scenario.settings.extra().sites.is_some();
         Self { run, title: scenario.title.clone(), about: scenario.about.clone(), captioned, has_sites, is_live }
@@ -221,7 +221,7 @@ pub struct LinkProblem {
 /// A temporary message to the user.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Notice {
-    Refused(CommandError),
+    Refused(Refusal),
     Undone(Command),
     Redone(Command),
     /// A gesture executed this command, possibly in a new branch. The notice offers to undo it.

@@ -95,24 +95,6 @@ pub enum ExerciseRule {
     Timeouts(u8),
 }
 
-/// The enum is closed, so these pose as limits that no exercise has.
-impl ExerciseRule {
-    /// The command is `lose` or `delay`.
-    #[doc(hidden)]
-    pub const FUTURE_MESSAGE: Self = Self::Moves(0);
-    /// A lesson's task does not need the command.
-    #[doc(hidden)]
-    pub const NOT_IN_LESSON: Self = Self::Moves(u32::MAX);
-    #[doc(hidden)]
-    pub const OVER_BUDGET: Self = Self::Moves(u32::MAX - 1);
-    /// The edit would change a puzzle's own line, or a message that the puzzle does not show.
-    #[doc(hidden)]
-    pub const LOCKED: Self = Self::Moves(u32::MAX - 2);
-    /// A puzzle takes no command at the cursor.
-    #[doc(hidden)]
-    pub const NO_EDIT: Self = Self::Moves(u32::MAX - 3);
-}
-
 impl fmt::Display for ExerciseRule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let allows = |most: u8, one: &str, many: &str| match most {
@@ -124,14 +106,8 @@ impl fmt::Display for ExerciseRule {
             Self::TooEarly => f.write_str("the exercise has not started at this moment"),
             Self::TooLate => f.write_str("the exercise is over at this moment, so the move must come earlier"),
             Self::NoMove => f.write_str("an exercise allows no forged messages and no changes to its settings"),
-            Self::FUTURE_MESSAGE => f.write_str(
-                "a move in an exercise cannot wait for a later message: use “drop” or “hold” once the message is in flight",
-            ),
-            Self::NOT_IN_LESSON => f.write_str("in this lesson, you can only deliver messages, fire timers and crash servers"),
-            Self::OVER_BUDGET => f.write_str("the puzzle’s budget does not allow this edit"),
-            Self::LOCKED => f.write_str("this part of the puzzle is given, and cannot be changed"),
-            Self::NO_EDIT => f.write_str("the moves of a puzzle are edits of its flow"),
             Self::NoProposer(node) => write!(f, "in this exercise, {node} is not a proposer"),
+            Self::Moves(_) if let Some(refusal) = self.released_meaning() => refusal.fmt(f),
             Self::Moves(most) => write!(f, "an attempt can have at most {most} moves"),
             Self::Ballots(node, most) => write!(f, "{} for {node}", allows(most, "new ballot", "new ballots")),
             Self::Timeouts(most) => f.write_str(&allows(most, "timeout", "timeouts")),
@@ -162,8 +138,10 @@ pub enum LossCause {
     Forged,
 }
 
+pub(super) const AGAINST_RULES: &str = "against-rules";
+
 macro_rules! error_codes {
-    ($($variant:ident => $code:literal,)*) => {
+    ($($variant:ident => $code:expr,)*) => {
         impl CommandError {
             /// All error codes, for the TypeScript declarations.
             #[doc(hidden)]
@@ -213,7 +191,7 @@ error_codes! {
     TooManyBranches => "too-many-branches",
     TooManyCommands => "too-many-commands",
     TextFull => "text-full",
-    AgainstRules => "against-rules",
+    AgainstRules => AGAINST_RULES,
 }
 
 /// English text for programs and tests. The page uses its own translations.

@@ -21,6 +21,7 @@ mod load;
 mod moment;
 mod place;
 mod profile;
+mod refusal;
 mod sends;
 mod simulation;
 mod streams;
@@ -40,6 +41,7 @@ pub use flight::Flight;
 pub use moment::*;
 pub use place::{Place, PlaceLink, Site};
 pub use profile::{FaultProfile, Load, Setup};
+pub use refusal::Refusal;
 pub use simulation::{Advance, ArmedTimer, Simulation};
 pub use timeline::{KEYFRAME_EVENTS, MAX_EVENTS, Reached, ReplayedStep, Timeline, block_before};
 

@@ -17,7 +17,7 @@ pub struct Pen {
     pub palette: &'static Palette,
     pub lang: Lang,
     pub dark: bool,
-    pub(crate) colors: ValueColors,
+    pub colors: ValueColors,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -24,6 +24,7 @@ use paxos_session::{MessageView, RunHistory, View};
 const ZOOMS: [f64; 9] = [1.9, 1.75, 1.6, 1.5, 1.4, 1.3, 1.2, 1.1, 1.0];
 
 /// A stage that occupies a rectangle of a picture.
+#[derive(Clone)]
 pub struct StagePicture {
     /// The layout in stage coordinates, before zooming.
     pub ring: Ring,

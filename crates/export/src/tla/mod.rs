@@ -25,7 +25,7 @@ use paxos_session::{CheckFrom, Omission, Session, Shortfall};
 use std::fmt::Write;
 
 /// The format of the TLA+ module.
-pub(super) const MODULE: Format = Format {
+pub const MODULE: Format = Format {
     word: "tla",
     ending: "tla",
     media: "text/plain",
@@ -35,7 +35,7 @@ pub(super) const MODULE: Format = Format {
 };
 
 /// The format of the module's TLC configuration.
-pub(super) const CONFIGURATION: Format = Format {
+pub const CONFIGURATION: Format = Format {
     word: "tla-cfg",
     ending: "cfg",
     media: "text/plain",

@@ -205,14 +205,12 @@ impl ClassMarker {
         self.with_verdict(mark, verdict.expect("each seed ends within its work"))
     }
 
-    #[doc(hidden)]
     pub fn with_verdict(&self, mark: Mark, CodeVerdict { outcome, note }: CodeVerdict) -> Mark {
         let note = [mark.note.as_str(), note.as_str()].join(self.lang.pick(" ", "")).trim_start().to_owned();
         Mark { outcome, note, ..mark }
     }
 
     /// Marks everything but code. If this returns a scenario, the mark still needs the verdict of its [`CodeTest`].
-    #[doc(hidden)]
     pub fn begin(&self, submission: &Submission) -> (Mark, Option<Scenario>) {
         let unnamed = || fill(self.words().unnamed, &[("line", &submission.line)]);
         let link = self.link_of(submission);

@@ -12,7 +12,7 @@ use super::rules::{CommonRule, Pseudocode, RuleLine};
 use crate::i18n::code::contract_verdict;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{
-    command_name, group_list, link_list, message_subject, property_name, refusal_text, trace_title,
+    command_error_text, command_name, group_list, link_list, message_subject, property_name, trace_title,
 };
 use crate::i18n::why::{EventWords, MessageMention};
 use crate::i18n::words::log::LogStepWords;
@@ -241,7 +241,7 @@ impl EventExplainer<'_> {
             EventKind::Impossible(command, error) => {
                 let command = command_name(self.lang, command);
                 let lead = fill(words.impossible, &[("command", &command)]);
-                Sentence { lead, why: refusal_text(self.lang, error), line: None, weight: 60, bad: false }
+                Sentence { lead, why: command_error_text(self.lang, error), line: None, weight: 60, bad: false }
             }
         })
     }

@@ -1,8 +1,24 @@
 //! Error messages about questions and exercises. The English ones come from the errors' `Display` implementations.
 
 use super::Lang;
-use paxos_engine::sim::ExerciseRule;
+use paxos_engine::sim::{ExerciseRule, Refusal};
 use paxos_session::scenario::{AskProblem, MAX_ANSWERS, MAX_ASKS};
+
+/// Says why a user's command or edit is refused.
+pub fn refusal_text(lang: Lang, refusal: &Refusal) -> String {
+    match refusal {
+        Refusal::Command(error) => return super::naming::command_error_text(lang, error),
+        _ if lang == Lang::En => return super::problems::sentence_case(&format!("{refusal}.")),
+        Refusal::FutureMessage => {
+            "练习中的操作不能等待以后才发出的消息：请在消息发出之后再丢弃（drop）或扣留（hold）它。"
+        }
+        Refusal::NotInLesson => "在本课中，你只能投递消息、触发定时器和让服务器崩溃。",
+        Refusal::OverBudget => "这处修改超出了谜题的预算。",
+        Refusal::Locked => "这部分是谜题给定的，不能修改。",
+        Refusal::NoEdit => "在谜题中，只能通过修改消息流来操作。",
+    }
+    .to_owned()
+}
 
 /// Says why an exercise forbids a command.
 pub(super) fn rule_text(lang: Lang, rule: ExerciseRule) -> String {
@@ -17,13 +33,6 @@ pub(super) fn rule_text(lang: Lang, rule: ExerciseRule) -> String {
         ExerciseRule::TooEarly => "此时练习还没有开始。".to_owned(),
         ExerciseRule::TooLate => "此时练习已经结束，请在更早的时刻操作。".to_owned(),
         ExerciseRule::NoMove => "练习中不能伪造消息，也不能更改网络或磁盘的设置。".to_owned(),
-        ExerciseRule::FUTURE_MESSAGE => {
-            "练习中的操作不能等待以后才发出的消息：请在消息发出之后再丢弃（drop）或扣留（hold）它。".to_owned()
-        }
-        ExerciseRule::NOT_IN_LESSON => "在本课中，你只能投递消息、触发定时器和让服务器崩溃。".to_owned(),
-        ExerciseRule::OVER_BUDGET => "这处修改超出了谜题的预算。".to_owned(),
-        ExerciseRule::LOCKED => "这部分是谜题给定的，不能修改。".to_owned(),
-        ExerciseRule::NO_EDIT => "在谜题中，只能通过修改消息流来操作。".to_owned(),
         ExerciseRule::NoProposer(node) => format!("在本练习中，{node} 不是提案者。"),
         ExerciseRule::Moves(most) => format!("一次练习最多只能操作 {most} 次。"),
         ExerciseRule::Ballots(node, most) => limit(&format!("让 {node} 发起新提案"), most),

@@ -8,7 +8,7 @@ use super::protocol::Names;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
-use paxos_session::scenario::{Assertion, ComparisonMode, Expectation, Quantifier, Settings, SlotContent};
+use paxos_session::scenario::{ComparisonMode, Expectation, Quantifier, Settings, SlotContent};
 use std::fmt::Display;
 
 catalogue! {
@@ -115,7 +115,7 @@ fn protocol_of(settings: &Settings, fact: &Expectation) -> ProtocolName {
 }
 
 fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
-    use Assertion::*;
+    use Expectation::*;
     let words = FactWords::of(lang);
     // Only the Paxos family has this setting. The other logs say "committed" for "chosen".
     let chooses = protocol.has_setting("quorums") || !protocol.keeps_log();
@@ -123,7 +123,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
     let has_epochs = !chooses && !protocol.has_terms();
     let output = |client: &NodeId, line: &Value, times: Option<u32>| with_protocol!(protocol, P => <P as Names>::output_in_words(lang, *client, line.as_str(), times));
     let of = |text, node: &NodeId, value: &dyn Display| fill(text, &[("node", node), ("value", value)]);
-    match fact.assertion() {
+    match fact {
         Beside(inner) => state(lang, protocol, inner),
         Chosen(value) => fill(term(words.chosen, words.committed), &[("value", value)]),
         NothingChosen => term(words.nothing_chosen, words.nothing_committed).to_owned(),
@@ -136,7 +136,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
         }
         Slot(slot, SlotContent::NoOp) => fill(term(words.slot_no_op, words.slot_no_op_committed), &[("slot", slot)]),
         Slot(slot, SlotContent::Nothing) => fill(term(words.slot_open, words.slot_uncommitted), &[("slot", slot)]),
-        Rule(rule, holds) => super::code::rule_fact(lang, rule, holds).to_owned(),
+        Rule(rule, holds) => super::code::rule_fact(lang, *rule, *holds).to_owned(),
         Progress(holds) => if *holds { words.progress } else { words.no_progress }.to_owned(),
         Learned(node, Some(value)) => of(words.learned, node, value),
         Learned(node, None) => of(words.not_learned, node, &""),
@@ -147,7 +147,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
             node,
             &voters.iter().map(NodeId::to_string).collect::<Vec<_>>().join(lang.pick(", ", "、")),
         ),
-        LogTerms(node, []) => of(words.empty_log, node, &""),
+        LogTerms(node, terms) if terms.is_empty() => of(words.empty_log, node, &""),
         LogTerms(node, terms) => of(words.log, node, &terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")),
         Leads(node, Some(ballot)) if protocol.has_terms() => of(words.leads_term, node, &ballot.round),
         Promised(node, Some(ballot)) if protocol.has_terms() => {
@@ -162,7 +162,7 @@ fn state(lang: Lang, protocol: ProtocolName, fact: &Expectation) -> String {
             fill(words.voted, &[("node", node), ("value", value), ("ballot", ballot)])
         }
         VotedFor(node, value) => of(words.voted_for, node, value),
-        Quantified(quantifier, subject) => quantified(lang, quantifier, &state(lang, protocol, subject)),
+        Quantified(quantifier, subject) => quantified(lang, *quantifier, &state(lang, protocol, subject)),
         Accepted(node, None) => of(words.not_voted, node, &""),
         Leads(node, Some(ballot)) => of(words.leads, node, ballot),
         Leads(node, None) => of(words.not_leading, node, &""),

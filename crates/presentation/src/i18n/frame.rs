@@ -16,7 +16,7 @@ pub fn introduction(view: &View, lang: Lang) -> String {
 
 /// Returns the text for which a frame keeps room, so that its stage has one size for the whole run.
 pub fn longest_text(scenario: &Scenario, lang: Lang) -> Option<String> {
-    let told = scenario.body.iter().filter(|line| !line.what.is_exercise()).filter_map(|line| line.what.caption());
+    let told = scenario.body.iter().filter(|line| !line.what.is_exercise()).filter_map(|line| line.what.shown_text());
     let told: Vec<_> = told.collect();
     let texts = told.iter().map(|text| &**text).chain([&scenario.about]).filter_map(|text| bilingual(lang, text));
     texts.max_by_key(|text| text.len()).filter(|_| !scenario.is_exercise()).map(str::to_owned)

@@ -215,8 +215,10 @@ pub fn command_name(lang: Lang, command: &Command) -> String {
     }
 }
 
-/// Explains why a command was refused.
-pub fn refusal_text(lang: Lang, error: &CommandError) -> String {
+pub use super::ask::refusal_text;
+
+/// Explains why a command is impossible.
+pub fn command_error_text(lang: Lang, error: &CommandError) -> String {
     let labels = ActionLabels::of(lang);
     let node = |text: &str, node: &NodeId| fill(text, &[("node", node)]);
     let link = |text: &str, from: &NodeId, to: &NodeId| fill(text, &[("from", from), ("to", to)]);

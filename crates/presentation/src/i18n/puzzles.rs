@@ -5,7 +5,7 @@ use super::facts::{clause, sentence, within_sentence};
 use super::fill::{catalogue, fill};
 use paxos_engine::sim::Mishap;
 use paxos_session::puzzles::{DELAY_STEPS, MAX_PUZZLE_EVENTS, NoPuzzle, PuzzleDraft, PuzzleView, Solution};
-use paxos_session::scenario::{Bilingual, EditBudget, EditKind, MAX_EDITS, Scenario, Settings};
+use paxos_session::scenario::{Bilingual, EditBudget, EditKind, Expectation, MAX_EDITS, Scenario, Settings};
 
 catalogue! {
     /// What the other screens need. The rest loads with a puzzle.
@@ -167,7 +167,7 @@ pub fn hint(lang: Lang, solution: &Solution, is_plain: bool) -> String {
         Mishap::Loss => words.drop_marked,
         Mishap::Delay(_) => words.delay_marked,
     };
-    let (kind, ticks) = (super::naming::kind_word(lang, name.label.kind), delay.unwrap_or_default());
+    let (kind, ticks) = (super::naming::kind_word(lang, name.label.kind), mishap.delay_ticks().unwrap_or_default());
     fill(text, &[("node", &name.to), ("kind", &kind), ("from", &name.from), ("to", &name.to), ("ticks", &ticks)])
 }
 
@@ -176,7 +176,7 @@ pub fn made_puzzle(draft: &PuzzleDraft, settings: &Settings) -> Scenario {
     let both = |text: &dyn Fn(Lang) -> String| Bilingual { en: Some(text(Lang::En)), zh: Some(text(Lang::Zh)) };
     let task = |lang| {
         // The opposite of a goal with “ever” or “never” would only repeat it.
-        let news = draft.instead.iter().filter(|fact| !fact.is_quantified()).take(1);
+        let news = draft.instead.iter().filter(|fact| !matches!(fact, Expectation::Quantified(..))).take(1);
         let instead = sentence(lang, settings, &news.cloned().collect::<Vec<_>>());
         let goal = within_sentence(&clause(lang, settings, &draft.goal));
         fill(PuzzleLabels::of(lang).made_task, &[("instead", &instead), ("goal", &goal)]).trim_start().to_owned()

@@ -9,7 +9,6 @@ use paxos_session::scenario::Scenario;
 
 /// The cluster that a `zoo.cfg`, a Compose file or a similar text describes.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ConfiguredCluster {
     form: PlanForm,
     /// Sentences on what was guessed or assumed.

@@ -240,11 +240,12 @@ impl Table {
         let caption = both(&|lang| {
             fill(PlanWords::of(lang).run_caption, &[("leader", leader), ("outage", &row.failure.text(lang))])
         });
-        scenario
-            .body
-            .insert(scenario.body.partition_point(|line| line.at < outage), line(outage, Statement::Caption(caption)));
+        scenario.body.insert(
+            scenario.body.partition_point(|line| line.at < outage),
+            line(outage, Statement::Caption(caption.into())),
+        );
         let ending = both(&|lang| ending(row.worst(), lang));
-        scenario.body.push(line(Some(Moment::at_tick(*end_tick)), Statement::Caption(ending)));
+        scenario.body.push(line(Some(Moment::at_tick(*end_tick)), Statement::Caption(ending.into())));
         scenario
     }
 

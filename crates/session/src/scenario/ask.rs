@@ -1,9 +1,9 @@
 //! Questions and exercises: the lines `ask` and `answer`, and the rules for their order.
 
-use super::ExtendedProblem;
-use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Statement};
+use super::ast::{Bilingual, Scenario, ScriptLine, Statement};
 use super::error::{Problem, ScenarioError};
 use super::limits::{MAX_ANSWERS, MAX_ASKS};
+use super::{EditBudget, Expectation, ExtendedProblem};
 use paxos_engine::node::{NodeId, Value, Variant};
 use paxos_engine::sim::MessageName;
 use paxos_engine::sim::RunLength;
@@ -26,6 +26,19 @@ pub enum AskKind {
         /// The number of moves that are enough, or `None` if the author claims that the exercise cannot be done.
         moves: Option<u32>,
     },
+    /// An exercise whose moves are edits of the flow. Its author may claim that it cannot be done.
+    Puzzle { budget: EditBudget, is_solvable: bool },
+}
+
+impl AskKind {
+    /// Returns the number of moves that solve an exercise or a puzzle, unless its author claims that none do.
+    pub fn enough_moves(self) -> Option<u32> {
+        match self {
+            Self::Question => None,
+            Self::Exercise { moves } => moves,
+            Self::Puzzle { budget, is_solvable } => is_solvable.then(|| budget.total()),
+        }
+    }
 }
 
 /// A possible answer. It is right if the expectation holds when the run reaches its line.
@@ -80,9 +93,8 @@ impl Statement {
         matches!(self, Statement::Ask(Ask { kind: AskKind::Question, .. }))
     }
 
-    #[doc(hidden)]
     pub fn is_exercise(&self) -> bool {
-        matches!(self, Statement::Ask(Ask { kind: AskKind::Exercise { .. }, .. }))
+        matches!(self, Statement::Ask(Ask { kind: AskKind::Exercise { .. } | AskKind::Puzzle { .. }, .. }))
     }
 }
 
@@ -92,13 +104,11 @@ impl Scenario {
         self.body.iter().any(|item| item.what.is_question())
     }
 
-    #[doc(hidden)]
     pub fn asks_anything(&self) -> bool {
         self.has_questions() || self.is_exercise()
     }
 
     /// Returns the run alone, so that it can be edited: without its questions, its exercise and the run beside it.
-    #[doc(hidden)]
     pub fn to_edit(&self) -> Self {
         let mut scenario = Self { branches: Vec::new(), ..self.clone() };
         // The texts of a comparison speak of both runs.

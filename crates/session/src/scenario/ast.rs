@@ -1,15 +1,14 @@
 //! The syntax tree of a scenario, produced by [`parse`](super::parse) and written by [`format`](super::format).
 
 use super::ask::{Answer, AnswerLabel, Ask};
+use super::caption::Caption;
 use super::checked::Checked;
-use paxos_engine::node::{
-    Ballot, Membership, NodeId, Quorums, Roster, Slot, Value, Variant, Variants, extra_settings_in,
-};
+use super::expectation::Expectation;
+use paxos_engine::node::{Membership, NodeId, Quorums, Roster, Variant, Variants, extra_settings_in};
 use paxos_engine::search::SearchBudget;
 use paxos_engine::sim::{Command, Load, Moment, Percentage, RunLength, Span};
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::specs::spec::OptionKind;
-use paxos_engine::world::Property;
 use paxos_protocols::log::FixedMembership;
 pub(crate) use paxos_protocols::synod::Learning;
 pub(crate) use paxos_protocols::zab::Election;
@@ -164,8 +163,7 @@ pub enum Statement {
     Command(Command),
     /// Lets time pass.
     Run(RunLength),
-    /// Read it with [`Statement::caption`], because the field also holds the name of a named caption.
-    Caption(Bilingual),
+    Caption(Caption),
     Expect(Expectation),
     /// A comment line, without its `#`.
     Comment(String),
@@ -180,64 +178,7 @@ pub enum Statement {
     /// `because "…"`: why the answer above is wrong, for the learner who picks it.
     Because(Bilingual),
     /// `prompt "…"`: a caption that invites the learner to give the body's next command.
-    Prompt(Bilingual),
-}
-
-/// An assertion about the state of a run.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Expectation {
-    /// `expect chosen "blue"`. Holds even if no node has learned the value yet.
-    Chosen(Value),
-    /// `expect nothing chosen`. Fails once a value is chosen, even if no node has learned it yet.
-    NothingChosen,
-    /// `expect n2 learned "blue"`, `expect n2 learned nothing`.
-    Learned(NodeId, Option<Value>),
-    /// `expect n2 promised 3.n1`, `expect n2 promised nothing`. Reads the disk if the node is down.
-    Promised(NodeId, Option<Ballot>),
-    /// `expect n2 accepted 1.n1 "blue"`, `expect n2 accepted nothing`. Reads the disk if the node is down.
-    Accepted(NodeId, Option<(Ballot, Value)>),
-    /// `expect n3 leads 2.n3`, `expect n3 leads nothing`.
-    Leads(NodeId, Option<Ballot>),
-    /// `expect n2 up`, `expect n2 down`.
-    Up(NodeId, bool),
-    /// `expect agreement holds`, `expect votes-safe broken`.
-    Property(Property, bool),
-    /// `expect slot 3 chosen "x=1"`, `expect slot 3 chosen no-op`, `expect slot 3 chosen nothing`. Checks the whole
-    /// cluster, not one server's log.
-    Slot(Slot, SlotContent),
-    /// `expect n2 applied 4`: the server has applied exactly four slots.
-    Applied(NodeId, Slot),
-    /// `expect n2 store "x=1"`, `expect n2 store "x="`: the value of a key.
-    Store(NodeId, Value),
-    /// `expect c1 answered 2`: the number of answered requests.
-    Answered(NodeId, u32),
-    /// `expect c1 told "1"`, `expect c1 told nothing`: the client's last answer or a recent ZooKeeper notification.
-    Told(NodeId, Option<Value>),
-    /// `expect beside …`: applies to the comparison run.
-    Beside(Box<Expectation>),
-    /// `expect n2 exists "/lock"`, `expect n2 absent "/lock"`: whether the server's tree has the node.
-    Exists(NodeId, Value, bool),
-    /// `expect c1 told "Expired" 0 times`: how often the client has received this answer or event.
-    ToldTimes(NodeId, Value, u32),
-    /// `expect n1 term 2`: the term on the server's disk.
-    Term(NodeId, u32),
-    /// `expect n1 log "1 1 2"`: the terms of the entries on the server's disk, after any snapshot.
-    ///
-    /// Terms start at 1. Other lists are reserved; [`format_expectation`](super::format_expectation) prints them too.
-    Log(NodeId, Vec<u32>),
-    /// `expect progress holds`, for a user's code: the node that was asked last has decided. If none was asked, a
-    /// running node has led the highest term for five timeouts.
-    Progress(bool),
-}
-
-/// The expected content of a slot.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum SlotContent {
-    /// The slot is undecided.
-    Nothing,
-    NoOp,
-    /// A command from any client.
-    Operation(Value),
+    Prompt(Caption),
 }
 
 impl Settings {

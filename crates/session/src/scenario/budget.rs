@@ -1,6 +1,4 @@
 //! The budget of a puzzle: `ask "Let green win." drops 1 delays 1 by 100`.
-//!
-//! [`Ask`] is closed, so the budget's numbers are stored at the end of its first text, as `caption` stores a name.
 
 use super::cursor::{ColumnError, ParseResult, TokenCursor};
 use super::error::{ExpectedInput, Problem, Quantity};
@@ -10,7 +8,6 @@ use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Mishap};
 use std::fmt;
 
-pub(super) const BEFORE_NUMBER: char = '\u{1d}';
 pub(super) const IMPOSSIBLE: &str = "impossible";
 
 /// A kind of move in a puzzle.
@@ -95,6 +92,12 @@ impl EditBudget {
         Some(budget)
     }
 
+    /// Allows `count` edits of a kind. `ticks` is the longest delay or pause.
+    pub fn allow(&mut self, kind: EditKind, count: u32, ticks: u32) {
+        self.counts[kind as usize] = count;
+        self.ticks[kind as usize] = ticks;
+    }
+
     pub fn count(&self, kind: EditKind) -> u32 {
         self.counts[kind as usize]
     }
@@ -149,20 +152,14 @@ impl EditBudget {
             if budget.count(kind) > 0 {
                 return Err(ColumnError { column, problem: Problem::AllowedTwice(kind.word()) });
             }
-            budget.counts[kind as usize] = number(rest, Quantity::Moves, MAX_EDITS)?;
+            let count = number(rest, Quantity::Moves, MAX_EDITS)?;
+            let mut ticks = 0;
             if let Some((word, expected)) = kind.preposition() {
                 rest.require(word, expected)?;
-                budget.ticks[kind as usize] = number(rest, Quantity::SpanEnd, MAX_SPAN_TICKS)?;
+                ticks = number(rest, Quantity::SpanEnd, MAX_SPAN_TICKS)?;
             }
+            budget.allow(kind, count, ticks);
         }
-    }
-
-    /// Returns the line of a puzzle with this budget.
-    pub fn ask(&self, mut text: Bilingual, is_solvable: bool) -> Statement {
-        if let Some(first) = text.en.as_mut().or(text.zh.as_mut()) {
-            first.extend(self.counts.iter().chain(&self.ticks).map(|number| format!("{BEFORE_NUMBER}{number}")));
-        }
-        Statement::Ask(Ask { text, kind: AskKind::Exercise { moves: is_solvable.then(|| self.total()) } })
     }
 }
 
@@ -185,27 +182,19 @@ impl fmt::Display for EditBudget {
 
 impl Statement {
     /// Returns the budget, if this line sets a puzzle.
-    #[doc(hidden)]
     pub fn budget(&self) -> Option<EditBudget> {
-        let Self::Ask(Ask { text, kind: AskKind::Exercise { .. } }) = self else { return None };
-        let mut numbers = text.en.as_deref().or(text.zh.as_deref())?.split(BEFORE_NUMBER).skip(1);
-        let mut budget = EditBudget::default();
-        for place in budget.counts.iter_mut().chain(&mut budget.ticks) {
-            *place = numbers.next()?.parse().ok()?;
-        }
-        Some(budget)
+        let Self::Ask(Ask { kind: AskKind::Puzzle { budget, .. }, .. }) = self else { return None };
+        Some(*budget)
     }
 }
 
 impl Scenario {
     /// Whether the scenario is an exercise whose moves are edits of the flow.
-    #[doc(hidden)]
     pub fn is_puzzle(&self) -> bool {
         self.body.iter().any(|line| line.what.budget().is_some())
     }
 
     /// Returns the text that a puzzle shows once it is solved.
-    #[doc(hidden)]
     pub fn takeaway(&self) -> Option<&Bilingual> {
         let mut puzzle = self.body.iter().skip_while(|line| line.what.budget().is_none());
         puzzle.find_map(|line| if let Statement::Because(text) = &line.what { Some(text) } else { None })

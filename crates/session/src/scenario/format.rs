@@ -4,15 +4,15 @@
 //! words, and one empty line precedes the body and each branch.
 
 use super::allowance::allowance_words;
-use super::ask::{AnswerLabel, AnswerTarget, AskKind};
-use super::ast::{Bilingual, Expectation, Scenario, ScriptLine, Settings, SlotContent, Statement};
+use super::ask::{AnswerLabel, AnswerTarget, Ask, AskKind};
+use super::ast::{Bilingual, Scenario, ScriptLine, Settings, Statement};
 use super::body::commands;
 use super::budget::IMPOSSIBLE;
-use super::caption::{FOCUS, WHY};
+use super::caption::{Caption, FOCUS, WHY};
 use super::code::{CODE, TASK};
+use super::expectation::{Expectation, SlotContent};
 use super::parse::FORMAT_VERSION;
 use super::settings::{election_word, learning_word};
-use crate::scenario::Assertion;
 use paxos_engine::node::{Ballot, Membership, NodeId};
 use paxos_engine::sim::{Command, Load, RunLength};
 use std::fmt::{Display, Write};
@@ -59,11 +59,11 @@ pub fn format_what(what: &Statement) -> String {
         Statement::Run(RunLength::Ticks(ticks)) => format!("run {ticks}"),
         Statement::Run(RunLength::To(moment)) => format!("run to {moment}"),
         Statement::RunUntil(goal) => format_expectation(goal).replacen("expect", "run until", 1),
-        Statement::Caption(_) => format_caption("caption", what),
-        Statement::Prompt(_) => format_caption("prompt", what),
+        Statement::Caption(caption) => format_caption("caption", caption),
+        Statement::Prompt(caption) => format_caption("prompt", caption),
         Statement::Because(words) => format!("because {}", bilingual(words)),
         Statement::Expect(expectation) => format_expectation(expectation),
-        Statement::Ask(ask) => format_ask(what, ask.kind),
+        Statement::Ask(ask) => format_ask(ask),
         Statement::Answer(answer) => {
             let with = answer.mistake.map(|mistake| format!(" with {}", mistake.word())).unwrap_or_default();
             format!("{} {}{with}", format_answer(&answer.label), format_expectation(&answer.expectation))
@@ -77,22 +77,25 @@ pub fn format_what(what: &Statement) -> String {
     }
 }
 
-fn format_caption(keyword: &str, what: &Statement) -> String {
-    let name = what.caption_name().map(|name| format!(" {name}")).unwrap_or_default();
-    let focus = what.caption_focus();
-    let focus = if focus.is_empty() { String::new() } else { format!(" {FOCUS} {}", nodes(&focus)) };
-    let why = what.caption_why().map(|node| format!(" {WHY}{}", node.map(|it| format!(" {it}")).unwrap_or_default()));
-    let why = why.unwrap_or_default();
-    format!("{keyword}{name} {}{why}{focus}", bilingual(&what.caption().unwrap_or_default()))
+fn format_caption(keyword: &str, caption: &Caption) -> String {
+    let mut words = vec![keyword.to_owned()];
+    words.extend(caption.name.clone());
+    words.push(bilingual(&caption.text));
+    if let Some(why) = caption.why {
+        words.push(WHY.to_owned());
+        words.extend(why.node.map(|node| node.to_string()));
+    }
+    if !caption.focus.is_empty() {
+        words.push(format!("{FOCUS} {}", nodes(&caption.focus)));
+    }
+    words.join(" ")
 }
 
-fn format_ask(what: &Statement, kind: AskKind) -> String {
-    let text = bilingual(&what.caption().unwrap_or_default());
-    match kind {
-        AskKind::Exercise { moves: None } if let Some(budget) = what.budget() => {
-            format!("ask {text} {budget} {IMPOSSIBLE}")
-        }
-        _ if let Some(budget) = what.budget() => format!("ask {text} {budget}"),
+fn format_ask(ask: &Ask) -> String {
+    let text = bilingual(&ask.text);
+    match ask.kind {
+        AskKind::Puzzle { budget, is_solvable: true } => format!("ask {text} {budget}"),
+        AskKind::Puzzle { budget, is_solvable: false } => format!("ask {text} {budget} {IMPOSSIBLE}"),
         AskKind::Question => format!("ask {text}"),
         AskKind::Exercise { moves: Some(moves) } => format!("ask {text} moves {moves}"),
         AskKind::Exercise { moves: None } => format!("ask {text} moves none"),
@@ -122,56 +125,56 @@ pub(crate) fn command_word(command: &Command) -> &'static str {
 /// Formats an expectation, such as `expect n2 promised 3.n1`.
 pub fn format_expectation(expectation: &Expectation) -> String {
     let ballot = |ballot: &Option<Ballot>| ballot.map_or_else(|| "nothing".to_owned(), |ballot| ballot.to_string());
-    match expectation.assertion() {
-        Assertion::Chosen(value) => format!("expect chosen {}", quoted(value.as_str())),
-        Assertion::NothingChosen => "expect nothing chosen".to_owned(),
-        Assertion::Learned(node, None) => format!("expect {node} learned nothing"),
-        Assertion::Learned(node, Some(value)) => format!("expect {node} learned {}", quoted(value.as_str())),
-        Assertion::Promised(node, promised) => format!("expect {node} promised {}", ballot(promised)),
-        Assertion::Accepted(node, None) => format!("expect {node} accepted nothing"),
-        Assertion::Accepted(node, Some((ballot, value))) => {
+    match expectation {
+        Expectation::Chosen(value) => format!("expect chosen {}", quoted(value.as_str())),
+        Expectation::NothingChosen => "expect nothing chosen".to_owned(),
+        Expectation::Learned(node, None) => format!("expect {node} learned nothing"),
+        Expectation::Learned(node, Some(value)) => format!("expect {node} learned {}", quoted(value.as_str())),
+        Expectation::Promised(node, promised) => format!("expect {node} promised {}", ballot(promised)),
+        Expectation::Accepted(node, None) => format!("expect {node} accepted nothing"),
+        Expectation::Accepted(node, Some((ballot, value))) => {
             format!("expect {node} accepted {ballot} {}", quoted(value.as_str()))
         }
-        Assertion::VotedFor(node, value) => format!("expect {node} accepted {}", quoted(value.as_str())),
-        Assertion::Quantified(quantifier, subject) => {
+        Expectation::VotedFor(node, value) => format!("expect {node} accepted {}", quoted(value.as_str())),
+        Expectation::Quantified(quantifier, subject) => {
             let start = if quantifier.is_about_time() { "expect" } else { "expect n1" };
             format_expectation(subject).replacen(start, &format!("expect {}", quantifier.words()), 1)
         }
-        Assertion::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
-        Assertion::IsLeader(node) => format!("expect {node} leads"),
-        Assertion::Voters(node, voters) => {
+        Expectation::Leads(node, leads) => format!("expect {node} leads {}", ballot(leads)),
+        Expectation::IsLeader(node) => format!("expect {node} leads"),
+        Expectation::Voters(node, voters) => {
             format!("expect {node} voters {}", voters.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
         }
-        Assertion::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),
-        Assertion::Slot(slot, SlotContent::Nothing) => format!("expect slot {slot} chosen nothing"),
-        Assertion::Slot(slot, SlotContent::NoOp) => format!("expect slot {slot} chosen no-op"),
-        Assertion::Slot(slot, SlotContent::Operation(value)) => {
+        Expectation::Up(node, up) => format!("expect {node} {}", if *up { "up" } else { "down" }),
+        Expectation::Slot(slot, SlotContent::Nothing) => format!("expect slot {slot} chosen nothing"),
+        Expectation::Slot(slot, SlotContent::NoOp) => format!("expect slot {slot} chosen no-op"),
+        Expectation::Slot(slot, SlotContent::Operation(value)) => {
             format!("expect slot {slot} chosen {}", quoted(value.as_str()))
         }
-        Assertion::Term(node, term) => format!("expect {node} term {term}"),
-        Assertion::LogTerms(node, terms) => {
+        Expectation::Term(node, term) => format!("expect {node} term {term}"),
+        Expectation::LogTerms(node, terms) => {
             format!("expect {node} log {}", quoted(&terms.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")))
         }
-        Assertion::Applied(node, slots) => format!("expect {node} applied {slots}"),
-        Assertion::Store(node, pair) => format!("expect {node} store {}", quoted(pair.as_str())),
-        Assertion::Beside(expectation) => {
+        Expectation::Applied(node, slots) => format!("expect {node} applied {slots}"),
+        Expectation::Store(node, pair) => format!("expect {node} store {}", quoted(pair.as_str())),
+        Expectation::Beside(expectation) => {
             let text = format_expectation(expectation);
             text.replacen("expect ", "expect beside ", 1)
         }
-        Assertion::Answered(client, commands) => format!("expect {client} answered {commands}"),
-        Assertion::Told(client, None) => format!("expect {client} told nothing"),
-        Assertion::Told(client, Some(answer)) => format!("expect {client} told {}", quoted(answer.as_str())),
-        Assertion::ToldTimes(client, text, count) => format!(
+        Expectation::Answered(client, commands) => format!("expect {client} answered {commands}"),
+        Expectation::Told(client, None) => format!("expect {client} told nothing"),
+        Expectation::Told(client, Some(answer)) => format!("expect {client} told {}", quoted(answer.as_str())),
+        Expectation::ToldTimes(client, text, count) => format!(
             "expect {client} told {} {count} {}",
             quoted(text.as_str()),
             if *count == 1 { "time" } else { "times" }
         ),
-        Assertion::Exists(node, path, exists) => {
+        Expectation::Exists(node, path, exists) => {
             format!("expect {node} {} {}", if *exists { "exists" } else { "absent" }, quoted(path.as_str()))
         }
-        Assertion::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
-        Assertion::Rule(rule, holds) => format!("expect {} {}", rule.word(), if holds { "holds" } else { "broken" }),
-        Assertion::Property(property, holds) => {
+        Expectation::Progress(holds) => format!("expect progress {}", if *holds { "holds" } else { "broken" }),
+        Expectation::Rule(rule, holds) => format!("expect {} {}", rule.word(), if *holds { "holds" } else { "broken" }),
+        Expectation::Property(property, holds) => {
             format!("expect {} {}", property.word(), if *holds { "holds" } else { "broken" })
         }
     }

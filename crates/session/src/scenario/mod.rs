@@ -5,21 +5,20 @@
 //!
 //! # Modules
 //!
-//! - `ast` defines a [`Scenario`], `ask` its questions and exercises, `budget` a puzzle's edits, and `limits` its size.
+//! - `ast` defines a [`Scenario`], and `limits` its size. `expectation`, `caption`, `ask` and `budget` define the lines
+//!   that assert, narrate, ask and set a puzzle. These types are open: programs see the copies in `src/released`.
 //! - `parse` reads a text line by line. `spelling` normalizes characters, `lexer` makes tokens, and `cursor` turns them
 //!   into values. `settings` and its helpers, such as `sites`, parse the header, `body` the rest, and `code` the
 //!   JavaScript.
 //! - `error`, `extended_problem`, `expected` and `suggest` build the error messages, and `assist` answers an editor.
-//! - `assertion` says what an expectation asserts, and `caption` names and numbers the captions.
 //! - `markup` finds bold text, code and links in a caption.
 //! - `format` writes the canonical text, and `link` packs that text into a URL fragment.
-//! - `expectation` defines [`ScenarioProtocol`], which every protocol implements. `visitor` dispatches on it.
+//! - `protocol` defines [`ScenarioProtocol`], which every protocol implements.
 //! - `model` turns a scenario into the input of a search, and `schedule` turns the result back into a scenario.
 //! - `gallery` lists the built-in scenarios, `path` orders some as a course, and `first` builds the opening one.
 
 mod allowance;
 mod ask;
-mod assertion;
 pub mod assist;
 mod ast;
 mod body;
@@ -29,6 +28,7 @@ mod checked;
 mod code;
 mod cursor;
 mod error;
+mod expectation;
 mod expected;
 mod extended_problem;
 mod first;
@@ -51,17 +51,17 @@ mod sites;
 mod spelling;
 mod suggest;
 mod timing;
-mod visitor;
 
 pub use ask::QuestionLines;
 pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
-pub use assertion::{Assertion, Quantifier};
 pub use ast::*;
 pub use budget::{EditBudget, EditKind};
+pub use caption::{Caption, Why};
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
 pub use code::with_code;
 pub use code::{CodeSection, code_section};
 pub use error::*;
+pub use expectation::{Expectation, Quantifier, SlotContent};
 pub use extended_problem::{ExtendedProblem, ExtendedProblem as SiteProblem};
 pub use first::first_scenario;
 pub use format::*;
@@ -81,7 +81,6 @@ pub use sites::is_site_name;
 pub use spelling::lines;
 pub use spelling::{reveal_blanks, with_line_feeds};
 pub use suggest::closest;
-pub use visitor::ProtocolVisitor;
 
 #[cfg(test)]
 mod tests;

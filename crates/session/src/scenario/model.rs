@@ -2,9 +2,10 @@
 
 use super::ScenarioProtocol;
 use super::ast::{Election, Scenario, Settings, Statement};
-use paxos_engine::node::{CodeTask, NodeId, Value};
+use paxos_engine::node::{CodeTask, NodeId, Protocol, Value};
 use paxos_engine::search::{Cluster, MAX_REQUESTS, Question, SearchBudget};
 use paxos_engine::sim::{Command, FaultProfile, Setup};
+use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::{NetworkKind, World};
 use std::borrow::Cow;
 
@@ -96,12 +97,20 @@ impl Scenario {
     /// Builds the model for a [search from the start](Self::searched). Returns `None` if the protocol is not `P` or
     /// there are more than [`MAX_REQUESTS`] requests.
     pub fn model_of<P: ScenarioProtocol>(&self) -> Option<Cluster<P>> {
-        let searched = self.searched();
-        let (config, requests) = (P::config(&searched.settings), self.requests());
+        self.model_with(P::NAME, P::config(&self.searched().settings))
+    }
+
+    /// Like [`Self::model_of`], for a node type that is configured elsewhere.
+    pub fn model_with<P: Protocol<Request = Value>>(
+        &self,
+        name: ProtocolName,
+        config: P::Config,
+    ) -> Option<Cluster<P>> {
+        let requests = self.requests();
         let quorums = P::quorums(&config);
-        let is_supported = self.settings.protocol == P::NAME && requests.len() <= MAX_REQUESTS;
+        let is_supported = self.settings.protocol == name && requests.len() <= MAX_REQUESTS;
         let start = || World::new(config, NetworkKind::Set);
-        let questions = || Question::all_of(P::NAME);
+        let questions = || Question::all_of(name);
         is_supported.then(|| Cluster::new(start(), requests, quorums, self.allowance()).with_questions(questions()))
     }
 

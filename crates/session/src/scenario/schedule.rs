@@ -3,11 +3,11 @@
 //! A search treats the network as a set, so a message can be delivered repeatedly. A simulation consumes a message on
 //! delivery, so the scenario duplicates it before every delivery except the last.
 
-use super::ScenarioProtocol;
-use super::ast::{Expectation, Scenario, ScriptLine, Settings, Statement};
+use super::ast::{Scenario, ScriptLine, Settings, Statement};
 use super::format::format_command;
 use super::limits::MAX_ITEMS;
-use paxos_engine::node::{NodeId, TimerName};
+use super::{Expectation, ScenarioProtocol};
+use paxos_engine::node::{NodeId, Protocol, TimerName, Value};
 use paxos_engine::search::Question;
 use paxos_engine::sim::{
     Command, CommandError, MessageName, Moment, NetworkLink, RunLength, ScriptAction, ScriptEntry, Simulation,
@@ -53,6 +53,20 @@ impl Scenario {
         steps: &[Step<P>],
         end: Option<Expectation>,
     ) -> Result<Scheduled, Unplayable> {
+        self.of_schedule_with(P::config, done, steps, end)
+    }
+
+    /// Like [`Self::of_schedule`], for a node type that is configured elsewhere.
+    ///
+    /// # Errors
+    /// See [`Self::of_schedule`].
+    pub fn of_schedule_with<P: Protocol<Request = Value>>(
+        &self,
+        configure: fn(&Settings) -> P::Config,
+        done: &[Command],
+        steps: &[Step<P>],
+        end: Option<Expectation>,
+    ) -> Result<Scheduled, Unplayable> {
         let mut settings = self.settings.clone();
         settings.manual = true;
         settings.load = None;
@@ -65,7 +79,7 @@ impl Scenario {
         }
         let mut copies = BTreeSet::new();
         let (commands, places) = loop {
-            match play(&settings, done, steps, &copies) {
+            match play(Player::new(configure(&settings), &settings), done, steps, &copies) {
                 Ok(played) => break played,
                 // The message was already consumed. Retry with a duplicate before the earlier delivery.
                 Err(Unplayable::Step(step, None))
@@ -118,20 +132,19 @@ impl Expectation {
 }
 
 /// Finds the last earlier step that delivers the same message.
-fn delivered_before<P: ScenarioProtocol>(steps: &[Step<P>], step: usize) -> Option<usize> {
+fn delivered_before<P: Protocol>(steps: &[Step<P>], step: usize) -> Option<usize> {
     let Action::Deliver(wanted) = &steps[step].action else { return None };
     steps[..step].iter().rposition(|earlier| matches!(&earlier.action, Action::Deliver(same) if same == wanted))
 }
 
 /// Converts a schedule to commands, adding a `duplicate` before each step in `copies`. Also returns each step's command
 /// index.
-fn play<P: ScenarioProtocol>(
-    settings: &Settings,
+fn play<P: Protocol<Request = Value>>(
+    mut player: Player<P>,
     done: &[Command],
     steps: &[Step<P>],
     copies: &BTreeSet<usize>,
 ) -> Result<(Vec<Command>, Vec<usize>), Unplayable> {
-    let mut player = Player::<P>::new(settings);
     for command in done {
         player.execute(command.clone()).map_err(Unplayable::Before)?;
     }
@@ -157,15 +170,15 @@ pub(crate) fn command_for_step<P: ScenarioProtocol>(state: &Simulation<P>, step:
 }
 
 /// Plays commands one after the other.
-struct Player<P: ScenarioProtocol> {
+struct Player<P: Protocol<Request = Value>> {
     simulation: Simulation<P>,
     entries: Vec<ScriptEntry>,
     commands: Vec<Command>,
 }
 
-impl<P: ScenarioProtocol> Player<P> {
-    fn new(settings: &Settings) -> Self {
-        let mut simulation = Simulation::new(P::config(settings), Arc::new(settings.setup()));
+impl<P: Protocol<Request = Value>> Player<P> {
+    fn new(config: P::Config, settings: &Settings) -> Self {
+        let mut simulation = Simulation::new(config, Arc::new(settings.setup()));
         // A schedule begins once all nodes have started.
         while simulation.advance(&[], Moment::after_tick(0)).is_some() {}
         Self { simulation, entries: Vec::new(), commands: Vec::new() }

@@ -94,7 +94,7 @@ use comparison::ComparisonRun;
 use exercises::rules::Rules;
 use history::any_timeline::AnyState;
 use paxos_engine::node::Projection;
-use paxos_engine::sim::{self, Command, CommandError, Moment};
+use paxos_engine::sim::{self, Command, CommandError, Moment, Refusal};
 use std::rc::Rc;
 
 /// The maximum number of branches in a run: the body, and as many `branch` sections as a text can have.
@@ -160,6 +160,11 @@ impl Session {
 
     /// Returns the comparison run, if the scenario has one. Its cursor is at the end of this run's current tick.
     pub fn comparison(&self) -> Option<&Session> {
+        self.shared_comparison().map(Rc::as_ref)
+    }
+
+    /// Like [`Session::comparison`], for a caller that keeps the run without copying it.
+    pub fn shared_comparison(&self) -> Option<&Rc<Session>> {
         self.comparison.as_ref().map(ComparisonRun::session)
     }
 
@@ -255,7 +260,6 @@ impl Session {
     }
 
     /// Performs one step of [`Session::play_out`]. Returns false once neither run can advance through its command list.
-    #[doc(hidden)]
     pub fn simulate_step(&mut self) -> bool {
         let beside = self.comparison.as_mut().is_some_and(|other| other.session_mut().simulate_step());
         let branch = self.tree.branch_mut();
@@ -282,7 +286,7 @@ impl Session {
     ///
     /// # Errors
     /// Fails without changing the run if the command is impossible in this state or the run has reached a limit.
-    pub fn execute(&mut self, command: Command) -> Result<(), CommandError> {
+    pub fn execute(&mut self, command: Command) -> Result<(), Refusal> {
         if let Some(error) = self.refusal(&command) {
             return Err(error);
         }
@@ -300,20 +304,27 @@ impl Session {
     }
 
     /// Returns the error that [`Session::execute`] would return for `command`, if any.
-    pub fn refusal(&self, command: &Command) -> Option<CommandError> {
-        self.check_limits().err().or_else(|| self.command_refusal(command))
+    pub fn refusal(&self, command: &Command) -> Option<Refusal> {
+        match self.check_limits() {
+            Ok(()) => self.command_refusal(command),
+            Err(error) => Some(error.into()),
+        }
     }
 
     /// Like [`Session::refusal`], but ignores the run's size limits.
-    fn command_refusal(&self, command: &Command) -> Option<CommandError> {
+    fn command_refusal(&self, command: &Command) -> Option<Refusal> {
         let is_ambiguous = match self.scenario.settings.beside {
             Some(ComparisonMode::Protocol(_)) => command.is_of_one_protocol(),
             Some(ComparisonMode::Variant(_)) => command.names_message(),
             None => false,
         };
-        let broken_rule = || Rules::of(self).broken_by(command, self.branch().exercise_index()?);
-        let error = is_ambiguous.then_some(CommandError::MessageOfTwo).or_else(|| self.cursor().state.refusal(command));
-        error.or_else(|| broken_rule().map(CommandError::AgainstRules))
+        if is_ambiguous {
+            return Some(CommandError::MessageOfTwo.into());
+        }
+        if let Some(error) = self.cursor().state.refusal(command) {
+            return Some(error.into());
+        }
+        Rules::of(self).broken_by(command, self.branch().exercise_index()?)
     }
 
     fn check_limits(&self) -> Result<(), CommandError> {
@@ -376,13 +387,11 @@ impl Session {
     }
 
     /// Returns the moment right after the first `position` events.
-    #[doc(hidden)]
     pub fn last_moment(&self, position: usize) -> Moment {
         self.branch().last_moment(position)
     }
 
     /// Returns the tick of the next event after the cursor.
-    #[doc(hidden)]
     pub fn next_event_tick(&self) -> Option<u64> {
         self.branch().next_tick(self.cursor().position)
     }

@@ -126,7 +126,6 @@ impl Session {
     }
 
     /// Returns the short address of an untouched gallery run, without the `#`.
-    #[doc(hidden)]
     pub fn short_address(&self, options: LinkOptions) -> Option<String> {
         let title = self.scenario.title.en.as_deref()?;
         let own = self.export_with(options.all_branches, lines).without_lines();
@@ -148,7 +147,6 @@ impl Session {
     }
 
     /// Like [`Session::open`] without short addresses, so that the checker's download needs no gallery.
-    #[doc(hidden)]
     pub fn open_exact(link: &str) -> Result<OpenedLink, LinkError> {
         decode(link).map(Self::restore)
     }

@@ -73,7 +73,7 @@ fn a_huge_run_is_outlined_only_in_part() {
 fn every_caption_of_the_gallery_lies_within_its_outline() {
     for entry in gallery() {
         let session = open(entry.text);
-        let written = session.scenario().body.iter().filter(|line| line.what.caption().is_some()).count();
+        let written = session.scenario().body.iter().filter(|line| line.what.shown_text().is_some()).count();
         let shown = ticks(&session, MarkKind::is_text);
         assert_eq!(shown.len(), written, "{}", entry.name);
         assert!(shown.last() <= Some(&session.outline().end), "{}", entry.name);

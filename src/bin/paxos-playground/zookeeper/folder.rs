@@ -3,9 +3,9 @@
 use super::rescue::RescueArgs;
 use crate::output::{self, CliError, printable};
 use crate::progress::Progress;
-use paxos_playground::i18n::Lang;
 use paxos_playground::protocols::zookeeper::files::sentences;
 use paxos_playground_data::{Ensemble, FileEntry, Limits, Source, is_data_file};
+use paxos_presentation::i18n::Lang;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom};

@@ -6,10 +6,10 @@ use super::typed::{self, moment_syntax};
 use crate::output::{self, CliError, CliOutcome, printable};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgGroup, Args, ValueHint};
-use paxos_playground::i18n::Lang::En;
 use paxos_playground::protocols::zookeeper::files::sentences;
 use paxos_playground_data::query::{self, Filter, Moment, Point, Sizes, When, Writers};
 use paxos_playground_data::{NodeId, Server, Unknown, is_data_file};
+use paxos_presentation::i18n::Lang::En;
 use std::path::PathBuf;
 
 #[derive(Args)]

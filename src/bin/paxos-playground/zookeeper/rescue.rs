@@ -3,9 +3,9 @@
 use super::summary::{Section, counted};
 use crate::output::{self, CliError, CliOutcome, printable};
 use clap::{Args, ValueHint};
-use paxos_playground::i18n::Lang::En;
 use paxos_playground::protocols::zookeeper::files::advice::{self, AdviceText};
 use paxos_playground_data::{Contradiction, Ensemble, Options, RepairedFolder, Rescue};
+use paxos_presentation::i18n::Lang::En;
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};

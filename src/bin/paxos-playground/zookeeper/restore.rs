@@ -3,10 +3,10 @@
 use super::summary::{self, counted};
 use crate::output::{self, CliError, CliOutcome, printable};
 use clap::ValueEnum;
-use paxos_playground::i18n::Lang::En;
 use paxos_playground::protocols::zookeeper::files::{answers, remarks, sentences};
 use paxos_playground_data::query::{self, Found, Missing, Moment, Script, When};
 use paxos_playground_data::{Children, Event, Server, StepId, Time, Zxid};
+use paxos_presentation::i18n::Lang::En;
 use serde::Serialize;
 use std::fs;
 use std::io::{self, IsTerminal};

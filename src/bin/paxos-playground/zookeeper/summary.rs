@@ -3,13 +3,12 @@
 use super::rescue::{self, SEE_THE_GUIDE};
 use crate::color::{CAUTION, STRONG, paint};
 use crate::output::printable;
-use paxos_playground::i18n::Lang::En;
-use paxos_playground::i18n::fill::fill;
-use paxos_playground::protocols::zookeeper::files::advice;
-use paxos_playground::protocols::zookeeper::files::remarks;
 use paxos_playground::protocols::zookeeper::files::sentences::{self, number, size};
+use paxos_playground::protocols::zookeeper::files::{advice, remarks};
 use paxos_playground_data::report::{Questions, node_rows};
 use paxos_playground_data::{Change, Ending, Ensemble, Event, NodeId, Server, SessionId, StepId, Zxid, ZxidRange};
+use paxos_presentation::i18n::Lang::En;
+use paxos_presentation::i18n::fill::fill;
 
 /// The length of each list. `--json` has the whole lists.
 const SHOWN: usize = 5;

@@ -1,10 +1,10 @@
 //! Reads the zxids, times and session ids among the arguments of `data`. What they mean depends on the files.
 
 use crate::output::{self, CliError, printable};
-use paxos_playground::i18n::Lang::En;
 use paxos_playground::protocols::zookeeper::files::answers;
 use paxos_playground_data::query::{Misread, Moment, Point, Reader};
 use paxos_playground_data::{Server, SessionId, Time, Zxid};
+use paxos_presentation::i18n::Lang::En;
 
 /// Rejects a text that can be no moment before the files are read, which may take minutes.
 pub fn moment_syntax(text: &str) -> Result<String, &'static str> {

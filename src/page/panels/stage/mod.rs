@@ -200,7 +200,7 @@ fn use_pick(props: &StageProps, open: &UseStateHandle<Option<OpenPopover>>) -> S
                 return;
             }
             // If the tool can't act, the target's menu says why, and offers what can be done.
-            match commands.filter(|all| all.first().is_some_and(|first| refusal.of(first).is_none())) {
+            match commands.filter(|all| all.first().is_some_and(|first| refusal.refusal_of(first).is_none())) {
                 Some(commands) => {
                     choose.emit((None, false, false));
                     commands.into_iter().for_each(|command| on_command.emit(command));

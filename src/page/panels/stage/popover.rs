@@ -143,7 +143,7 @@ fn request_target(props: &PopoverProps) -> Option<NodeId> {
     let Selection::Node(node) = props.selection else { return None };
     let node = requester(node, &props.view);
     let value = Value::new(&suggestion(&props.view, props.lang)).ok()?;
-    let is_possible = props.refusal.of(&Command::Propose { node, value, crash_after: None }).is_none();
+    let is_possible = props.refusal.refusal_of(&Command::Propose { node, value, crash_after: None }).is_none();
     (is_possible && (!props.view.has_built_in_clients() || node.is_client())).then_some(node)
 }
 
@@ -215,7 +215,8 @@ fn describe_selection(selection: &Selection, view: &View, scope: StageScope, lan
 fn buttons(props: &PopoverProps) -> Html {
     let mut all = actions_for(&props.selection, &props.view, props.lang);
     all.extend(deliver_and_crash(&props.selection, &props.view, &props.refusal, props.lang));
-    let refusal = |offer: &SelectionAction| offer.commands.first().and_then(|command| props.refusal.of(command));
+    let refusal =
+        |offer: &SelectionAction| offer.commands.first().and_then(|command| props.refusal.refusal_of(command));
     // Users expect to be able to deliver a message, so the menu says why they can't.
     let obstacle = all.first().filter(|_| matches!(props.selection, Selection::Message(_))).and_then(refusal);
     all.retain(|offer| refusal(offer).is_none());

@@ -163,7 +163,7 @@ impl Component for ExercisePanel {
 /// Whether the run has an exercise, and nothing to read before it.
 fn opens_with_task(session: &Session) -> bool {
     let scenario = session.scenario();
-    let mut texts = scenario.body.iter().filter(|line| line.what.caption().is_some());
+    let mut texts = scenario.body.iter().filter(|line| line.what.shown_text().is_some());
     texts.next().is_some_and(|line| matches!(&line.what, Statement::Ask(ask) if ask.kind != AskKind::Question))
 }
 

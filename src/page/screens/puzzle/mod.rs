@@ -75,7 +75,7 @@ fn PuzzleScreen(props: &PuzzleProps) -> Html {
 fn heading(controller: &RunController, page: &PageState, puzzle: &PuzzleView) -> Html {
     let ask = |run: &Session| {
         let line = run.scenario().body.iter().find(|line| line.what.is_exercise())?;
-        bilingual(page.lang, &*line.what.caption()?).map(str::to_owned)
+        bilingual(page.lang, line.what.shown_text()?).map(str::to_owned)
     };
     let colors = page.shown.history.read(|history| history.value_colors());
     let tally = |kind| {

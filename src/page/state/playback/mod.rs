@@ -200,7 +200,7 @@ impl AppState {
     fn report_nothing_due(&mut self) {
         let (event_count, manual) = (self.page.shown.view.event_count, self.page.shown.view.manual);
         match event_count {
-            MAX_EVENTS.. => self.page.notify(Notice::Refused(CommandError::TooManyEvents(MAX_EVENTS))),
+            MAX_EVENTS.. => self.page.notify(Notice::Refused(CommandError::TooManyEvents(MAX_EVENTS).into())),
             _ if manual => self.page.notify(Notice::NothingCommanded),
             0 => self.page.notify(Notice::NothingDue),
             _ => self.page.rest_because(PauseReason::Over),

@@ -18,7 +18,7 @@ use super::route::writing::{Writing, open_unless_stuck};
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
 use super::{AppState, Dialog, LinkProblem, Notice, PageAction, PageEffect, PlaybackAction, Timer};
-use paxos_engine::sim::{Command, CommandError, ExerciseRule, Moment};
+use paxos_engine::sim::{Command, Moment, Refusal};
 use paxos_session::scenario::{Checked, Scenario};
 use paxos_session::{Session, part};
 use std::cell::{Ref, RefCell, RefMut};
@@ -114,11 +114,11 @@ impl AppState {
     }
 
     /// Returns why the page does not offer a command. A lesson offers only what its task needs.
-    pub fn refusal(&self, command: &Command) -> Option<CommandError> {
+    pub fn refusal(&self, command: &Command) -> Option<Refusal> {
         let is_needed =
             matches!(command, Command::Deliver { crash_after: None, .. } | Command::Fire { .. } | Command::Crash(_));
         let is_task = self.page.screen.is_lesson() && self.page.screen.narrated().is_none();
-        let needless = (is_task && !is_needed).then_some(CommandError::AgainstRules(ExerciseRule::NOT_IN_LESSON));
+        let needless = (is_task && !is_needed).then_some(Refusal::NotInLesson);
         needless.or_else(|| self.session().refusal(command))
     }
 
@@ -203,7 +203,7 @@ impl AppState {
     fn undo(&mut self) {
         let refusal = self.session().undo_refusal();
         match refusal {
-            Some(error) => self.page.notify(Notice::Refused(error)),
+            Some(error) => self.page.notify(Notice::Refused(error.into())),
             None => self.undo_or_redo(Session::undo, Notice::Undone),
         }
     }
@@ -248,7 +248,7 @@ impl AppState {
         let result = self.run.session_mut().keep_check(kept);
         match result {
             Ok(()) => self.record_edit(RefreshCause::Moved),
-            Err(error) => self.page.notify(Notice::Refused(error)),
+            Err(error) => self.page.notify(Notice::Refused(error.into())),
         }
     }
 

@@ -5,7 +5,6 @@ use crate::page::state::{Departure, ExpectationCounts, ScenarioStatus};
 use paxos_engine::node::Quorums;
 use paxos_session::scenario::{Bilingual, Scenario, Settings, gallery, parse};
 use paxos_session::{Session, View, part};
-use std::borrow::Cow;
 
 /// Returns the status after a run was opened or its commands changed. `previous` is the previously open run. A
 /// frame has no gallery to compare with, which saves its download.
@@ -81,8 +80,8 @@ pub fn original_of(scenario: &Scenario) -> Option<Scenario> {
     candidates.filter_map(|entry| parse(entry.text).ok()).find(|original| original.title == scenario.title)
 }
 
-fn captions(scenario: &Scenario) -> impl Iterator<Item = Cow<'_, Bilingual>> {
-    scenario.body.iter().filter(|item| item.what.is_numbered()).filter_map(|item| item.what.caption())
+fn captions(scenario: &Scenario) -> impl Iterator<Item = &Bilingual> {
+    scenario.captions().map(|caption| &caption.text)
 }
 
 #[cfg(test)]

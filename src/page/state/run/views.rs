@@ -5,7 +5,7 @@ use crate::page::state::model::{HistoryHandle, HistorySource, Shared};
 use crate::page::state::{DisplayedComparison, DisplayedRun};
 use paxos_engine::sim::{Command, MessageName};
 use paxos_presentation::drawing::stage::protocol::hides_stray_messages;
-use paxos_session::scenario::{Assertion, ScriptLine, Statement};
+use paxos_session::scenario::{ScriptLine, Statement};
 use paxos_session::{EventView, Session, View};
 use std::rc::Rc;
 
@@ -73,7 +73,7 @@ pub(crate) fn without_stray_messages(session: &Session, view: Shared<View>) -> S
         return view;
     }
     let fails = |line: &ScriptLine| match &line.what {
-        Statement::Expect(it) => matches!(it.assertion(), Assertion::Property(_, false) | Assertion::Rule(_, false)),
+        Statement::Expect(it) => it.is_violation(),
         _ => false,
     };
     if !session.scenario().body.iter().any(fails) {

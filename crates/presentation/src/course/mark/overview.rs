@@ -21,7 +21,6 @@ pub struct AnswerCount {
 }
 
 impl ClassMarker {
-    #[doc(hidden)]
     pub fn tallies(&self, marks: &[Mark]) -> Vec<Tally> {
         let tally = |(number, question): (usize, &super::QuestionView)| {
             let given: Vec<_> = marks.iter().filter_map(|mark| mark.answers.get(number)?.as_ref()).collect();

@@ -11,7 +11,6 @@ use paxos_session::scenario::first_scenario;
 
 impl ClassMarker {
     /// Prepares to mark rounds of a deck. Each answer's text is its rule if it is right, and else its misconception.
-    #[doc(hidden)]
     pub fn of_practice(deck: &'static Deck, lang: Lang) -> Self {
         let handout = first_scenario();
         Self {
@@ -52,13 +51,11 @@ impl ClassMarker {
         Ok(Mark { note: notes.join(self.lang.pick(" ", "")), ..mark })
     }
 
-    #[doc(hidden)]
     pub fn is_practice(&self) -> bool {
         self.deck.is_some()
     }
 
     /// Adds a note to each round that has another row's seed.
-    #[doc(hidden)]
     pub fn note_equal_seeds(&self, marks: &mut [Mark]) {
         for (row, same) in same_seeds(marks).into_iter().enumerate() {
             let Some(SameLink { row: other, more }) = same else { continue };
@@ -69,7 +66,6 @@ impl ClassMarker {
 
     /// Counts the learners whose answers fit each misconception, the most common first. Returns `None` unless the task
     /// is practice.
-    #[doc(hidden)]
     pub fn misconceptions(&self, marks: &[Mark]) -> Option<Tally> {
         let words = PracticeWords::of(self.lang);
         let count = |text: &str| {

@@ -87,13 +87,13 @@ impl Entry {
     }
 
     fn of_run(kind: Kind, target: Target, scenario: &Scenario, answer: [&str; 2], keywords: &str) -> Self {
-        let captions = scenario.body.iter().filter_map(|line| line.what.caption());
+        let captions = scenario.body.iter().filter_map(|line| line.what.shown_text());
         let both = |text: &Bilingual| Lang::ALL.map(|lang| bilingual(lang, text).unwrap_or_default().to_owned());
-        let story = captions.flat_map(|text| both(&text)).chain(both(&scenario.about)).collect::<Vec<_>>().join("\n");
+        let story = captions.flat_map(both).chain(both(&scenario.about)).collect::<Vec<_>>().join("\n");
         let keywords = [keywords, protocol_title(Lang::En, scenario.settings.protocol)].join("\n");
         let told =
             scenario.body.iter().filter(|line| kind == Kind::Lesson && matches!(line.what, Statement::Caption(_)));
-        let passages = told.filter_map(|line| line.what.caption()).map(|text| both(&text));
+        let passages = told.filter_map(|line| line.what.shown_text()).map(both);
         let passages = passages.filter(|[english, _]| stands_alone(english)).collect();
         Self {
             kind,
@@ -109,8 +109,8 @@ impl Entry {
     /// A hit shows the puzzle's task. Its takeaway would give the solution away, so that is only searched.
     fn of_puzzle(puzzle: &'static Puzzle) -> Option<Self> {
         let scenario = parse(puzzle.searched_text()).ok()?;
-        let task = scenario.body.iter().find(|line| line.what.is_exercise())?.what.caption()?;
-        let answer = Lang::ALL.map(|lang| bilingual(lang, &task).unwrap_or_default());
+        let task = scenario.body.iter().find(|line| line.what.is_exercise())?.what.shown_text()?;
+        let answer = Lang::ALL.map(|lang| bilingual(lang, task).unwrap_or_default());
         let takeaway = Lang::ALL.map(|lang| scenario.takeaway().and_then(|it| bilingual(lang, it)).unwrap_or_default());
         Some(Self::of_run(
             Kind::Puzzle,

@@ -14,7 +14,6 @@ use std::fmt::Display;
 
 /// The step that most likely caused the failure of a user's code. It can lie long before the violation.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Misstep {
     /// The number of events up to and including the step.
     pub position: usize,

@@ -33,7 +33,7 @@ pub fn confirm<P: Liveness>(run: &Run, cluster: &mut CachedCluster<P>) -> Option
         TestFailure::Broken(Property::Contract)
             if let Some(rule) = cluster.broken_rule(run).filter(|it| it.is_property()) =>
         {
-            Some(Expectation::rule(rule, false))
+            Some(Expectation::Rule(rule, false))
         }
         TestFailure::Broken(property) => Some(Expectation::Property(property, false)),
         TestFailure::NoProgress => None,
@@ -140,7 +140,8 @@ fn await_outcome<P: Liveness>(runner: &mut Runner<P>, tick: u64, request: Option
 
 fn with_ending(mut scenario: Scenario, ending: &Ending, has_request: bool, deadline: u64) -> Scenario {
     let asked = has_request.then_some(ending.asked);
-    let [start, outcome] = no_progress(&ending.down, asked, scenario.settings.task()).map(Statement::Caption);
+    let [start, outcome] =
+        no_progress(&ending.down, asked, scenario.settings.task()).map(|text| Statement::Caption(text.into()));
     let run = Statement::Run(RunLength::To(Moment::at_tick(deadline)));
     let line = |what| ScriptLine { at: None, what, line: 0 };
     // The faults end before the first timeout, and the retries follow it.

@@ -109,7 +109,6 @@ impl TestProgress {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TestFinding {
     pub failure: TestFailure,
     /// The number of moves. Where progress fails, these are the moves before the faults end.
@@ -119,7 +118,6 @@ pub struct TestFinding {
 }
 
 impl TestFinding {
-    #[doc(hidden)]
     pub fn new(failure: TestFailure, moves: usize, scenario: Scenario) -> Self {
         Self { failure, moves, scenario }
     }
@@ -170,7 +168,6 @@ impl NodeTest {
     }
 
     /// Counts the current batch as passed, and starts the next.
-    #[doc(hidden)]
     pub fn count_batch(&mut self, batch: TestProgress) {
         if !self.is_over() {
             (self.finished, self.passed) = (self.finished + 1, self.passed.plus(batch));

@@ -19,7 +19,6 @@ fn log_batch_work(index: u32) -> u64 {
 
 impl NodeTest {
     /// Returns the batches that others can play, from the current one on. The test may end before the last.
-    #[doc(hidden)]
     pub fn open_batches(&self) -> Range<u32> {
         let limit = if self.passed.work < TEST_WORK { TEST_WORK } else { self.max_work() };
         let (mut end, mut work) = (self.finished, self.passed.work);
@@ -30,13 +29,11 @@ impl NodeTest {
     }
 
     /// Returns the counters of a batch, or `None` if one of its runs fails.
-    #[doc(hidden)]
     pub fn play_batch(&self, index: u32) -> Option<TestProgress> {
         play(&self.scenario, self.seed, index)
     }
 
     /// Plays on this thread until `count` batches are finished.
-    #[doc(hidden)]
     pub fn advance_to(&mut self, count: u32) -> Option<TestVerdict> {
         let mut verdict = self.advance(0);
         while verdict.is_none() && self.finished < count {

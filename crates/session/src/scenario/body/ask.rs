@@ -39,7 +39,7 @@ impl BodyReader<'_> {
             }
             let is_solvable = !rest.accept(IMPOSSIBLE);
             rest.end(if is_solvable { &AFTER_BUDGET } else { &[EndOfLine] })?;
-            return Ok(budget.ask(text, is_solvable));
+            return Ok(Statement::Ask(Ask { text, kind: AskKind::Puzzle { budget, is_solvable } }));
         }
         rest.require("moves", after(&text, &[Word("zh"), Word("moves"), Word("drops"), Word("delays"), EndOfLine]))?;
         let moves = match rest.accept("none") {
@@ -84,7 +84,7 @@ impl BodyReader<'_> {
     fn mistake(self, expectation: &Expectation, rest: &mut TokenCursor<'_>) -> ParseResult<Variant> {
         let column = rest.column();
         rest.require("with", &[Word("with"), EndOfLine])?;
-        if matches!(expectation, Expectation::Beside(_)) {
+        if expectation.is_beside() {
             return Err(ColumnError { column, problem: Problem::Ask(AskProblem::MistakeBeside) });
         }
         let protocol = self.settings.protocol;

@@ -55,7 +55,7 @@ impl BodyReader<'_> {
         }
         let mut rules = ContractRule::PROPERTIES.into_iter().filter(|rule| subject_words.contains(&Word(rule.word())));
         if let Some(rule) = rules.find(|rule| rest.accept(rule.word())) {
-            return Ok(Expectation::rule(rule, holds_or_broken(rest)?));
+            return Ok(Expectation::Rule(rule, holds_or_broken(rest)?));
         }
         if accept_chosen(rest) {
             return Ok(Expectation::Chosen(self.value(rest, &[ExpectedInput::Text])?));
@@ -138,8 +138,8 @@ impl BodyReader<'_> {
             "term" => {
                 Expectation::Term(id, rest.word(&[ExpectedInput::Number])?.small_number(Quantity::Term, 0, u32::MAX)?)
             }
-            "log" => Expectation::log_terms(id, terms(rest)?),
-            "voters" => Expectation::voters(id, self.voters(rest)?),
+            "log" => Expectation::LogTerms(id, terms(rest)?),
+            "voters" => Expectation::Voters(id, self.voters(rest)?),
             "store" => Expectation::Store(id, self.value(rest, &[ExpectedInput::Text])?),
             "told" if rest.accept("nothing") || rest.accept_empty_text() => Expectation::Told(id, None),
             "told" => self.expected_told(id, rest)?,
@@ -203,7 +203,7 @@ impl BodyReader<'_> {
             "up" => Expectation::Up(node, true),
             "down" => Expectation::Up(node, false),
             "leads" if rest.accept("nothing") => Expectation::Leads(node, None),
-            "leads" => Expectation::leader(node),
+            "leads" => Expectation::IsLeader(node),
             _ if rest.accept("nothing") => Expectation::Learned(node, None),
             _ => Expectation::Learned(node, Some(self.value(rest, &[Text, Word("nothing")])?)),
         })
@@ -233,14 +233,14 @@ impl BodyReader<'_> {
             "learned" | "accepted" if self.settings.protocol.keeps_log() => {
                 return Err(self.unsupported(verb, column));
             }
-            "leads" if is_complete(rest) => Expectation::leader(node),
+            "leads" if is_complete(rest) => Expectation::IsLeader(node),
             "learned" if rest.accept("nothing") => Expectation::Learned(node, None),
             "learned" => Expectation::Learned(
                 node,
                 Some(self.value(rest, &[ExpectedInput::Text, ExpectedInput::Word("nothing")])?),
             ),
             "accepted" if rest.accept("nothing") => Expectation::Accepted(node, None),
-            "accepted" if rest.clone().text(&[]).is_ok() => Expectation::voted_for(node, self.value(rest, &[])?),
+            "accepted" if rest.clone().text(&[]).is_ok() => Expectation::VotedFor(node, self.value(rest, &[])?),
             "accepted" => {
                 let ballot = rest.ballot(self.nodes(), BALLOT_OR_NOTHING)?;
                 Expectation::Accepted(node, Some((ballot, self.value(rest, &[ExpectedInput::Text])?)))

@@ -1,25 +1,25 @@
 //! Evaluates the expectations that all replicated logs share.
 
-use crate::scenario::{Assertion, Expectation, ScenarioProtocol, SlotContent};
+use crate::scenario::{Expectation, ScenarioProtocol, SlotContent};
 use paxos_engine::node::{Slot, Value};
 use paxos_engine::world::World;
 use paxos_protocols::log::{Applied, KeyValue, LogClient, LogEntry};
 
 pub(crate) fn holds_of_log<P: ScenarioProtocol>(expectation: &Expectation, world: &World<P>) -> bool {
     let slots = || 0..world.ledger().end();
-    match expectation.assertion() {
-        Assertion::Chosen(value) => slots().any(|slot| is_chosen(world, slot, Some(value))),
-        Assertion::Applied(server, count) => !server.is_client() && P::progress(*server, world) == Some(*count),
-        Assertion::Answered(client, count) => {
+    match expectation {
+        Expectation::Chosen(value) => slots().any(|slot| is_chosen(world, slot, Some(value))),
+        Expectation::Applied(server, count) => !server.is_client() && P::progress(*server, world) == Some(*count),
+        Expectation::Answered(client, count) => {
             client.is_client() && P::progress(*client, world) == Some((*count).into())
         }
-        Assertion::NothingChosen => !slots().any(|slot| is_chosen(world, slot, None)),
-        Assertion::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
-        Assertion::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
-        Assertion::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
-        Assertion::IsLeader(&server) => !P::holds(&Expectation::Leads(server, None), world),
-        Assertion::Up(node, up) => world.running_node(*node).is_some() == *up,
-        Assertion::Property(property, holds) => {
+        Expectation::NothingChosen => !slots().any(|slot| is_chosen(world, slot, None)),
+        Expectation::Slot(slot, SlotContent::Nothing) => !is_chosen(world, *slot, None),
+        Expectation::Slot(slot, SlotContent::NoOp) => chosen_entries(world, *slot).contains(&Some(LogEntry::NoOp)),
+        Expectation::Slot(slot, SlotContent::Operation(value)) => is_chosen(world, *slot, Some(value)),
+        Expectation::IsLeader(server) => !P::holds(&Expectation::Leads(*server, None), world),
+        Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
+        Expectation::Property(property, holds) => {
             let (quorums, acceptors) = (P::quorums(world.config()), world.acceptor_count());
             property.check(world.ledger(), quorums, acceptors).is_none() == *holds
         }

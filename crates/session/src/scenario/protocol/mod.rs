@@ -30,13 +30,7 @@ pub trait ScenarioProtocol: Protocol<Request = Value> + 'static {
     /// Returns an expectation that holds in `world` and names its first chosen value, if any.
     fn end_of(world: &World<Self>) -> Expectation {
         let (ledger, quorums) = (world.ledger(), Self::quorums(world.config()));
-        let chosen = (0..ledger.end()).flat_map(|slot| Self::chosen_in(slot, ledger, quorums));
-        let entry = |chosen: Chosen| Some((chosen.slot, LogEntry::of_value(&chosen.vote.value)?));
-        match chosen.filter_map(entry).next() {
-            Some((_, LogEntry::Command(command))) => Expectation::Chosen(command.operation),
-            Some((slot, LogEntry::NoOp)) => Expectation::Slot(slot, SlotContent::NoOp),
-            None => Expectation::NothingChosen,
-        }
+        first_entry((0..ledger.end()).flat_map(|slot| Self::chosen_in(slot, ledger, quorums)))
     }
 
     /// Whether the expectation holds in `world`.
@@ -67,4 +61,16 @@ pub trait ScenarioProtocol: Protocol<Request = Value> + 'static {
     fn validate_path(_path: &Value) -> Result<(), Problem> {
         Ok(())
     }
+}
+
+/// Returns the expectation that names the first of these entries of a log.
+pub fn first_entry(all: impl Iterator<Item = Chosen>) -> Expectation {
+    for chosen in all {
+        match LogEntry::of_value(&chosen.vote.value) {
+            Some(LogEntry::Command(command)) => return Expectation::Chosen(command.operation),
+            Some(LogEntry::NoOp) => return Expectation::Slot(chosen.slot, SlotContent::NoOp),
+            None => {}
+        }
+    }
+    Expectation::NothingChosen
 }

@@ -1,7 +1,7 @@
 //! Reads the settings of Multi-Paxos from a scenario, and evaluates expectations.
 
 use crate::scenario::protocol::log::{answered, holds_of_log, stores};
-use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings};
+use crate::scenario::{Expectation, ScenarioProtocol, Settings};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Percentage;
 use paxos_engine::specs::ProtocolName;
@@ -44,22 +44,22 @@ impl ScenarioProtocol for MultiPaxos<KeyValue> {
 
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: NodeId| world.running_node(id).and_then(Self::server);
-        match expectation.assertion() {
-            Assertion::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
-            Assertion::Leads(node, ballot) => {
+        match expectation {
+            Expectation::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| disk.promised == *ballot),
+            Expectation::Leads(node, ballot) => {
                 let leads = server(*node).and_then(|server| match server.role() {
                     MultiPaxosRole::Leader(leader) => Some(leader.ballot),
                     MultiPaxosRole::Follower | MultiPaxosRole::Candidate(_) => None,
                 });
                 leads == *ballot
             }
-            Assertion::Voters(&node, voters) => {
-                server(node).is_some_and(|server| match server.voters().iter().last() {
-                    Some((_, latest)) => *latest == voters,
+            Expectation::Voters(node, voters) => {
+                server(*node).is_some_and(|server| match server.voters().iter().last() {
+                    Some((_, latest)) => latest == voters,
                     None => NodeId::all(world.acceptor_count()).eq(voters.iter().copied()),
                 })
             }
-            Assertion::Store(node, pair) => server(*node).is_some_and(|server| stores(server.applied(), pair)),
+            Expectation::Store(node, pair) => server(*node).is_some_and(|server| stores(server.applied(), pair)),
             _ => holds_of_log(expectation, world),
         }
     }

@@ -1,7 +1,7 @@
 //! Reads the settings of Raft from a scenario, and evaluates expectations.
 
 use crate::scenario::protocol::log::{answered, holds_of_log, stores};
-use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings};
+use crate::scenario::{Expectation, ScenarioProtocol, Settings};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Percentage;
 use paxos_engine::specs::ProtocolName;
@@ -42,19 +42,19 @@ impl ScenarioProtocol for Raft {
 
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: &NodeId| world.running_node(*id).and_then(Self::server);
-        match expectation.assertion() {
-            Assertion::Term(id, term) => world.disk(*id).is_some_and(|disk| disk.term == *term),
-            Assertion::Promised(id, vote) => world.disk(*id).is_some_and(|disk| disk.vote() == *vote),
-            Assertion::LogTerms(id, terms) => {
+        match expectation {
+            Expectation::Term(id, term) => world.disk(*id).is_some_and(|disk| disk.term == *term),
+            Expectation::Promised(id, vote) => world.disk(*id).is_some_and(|disk| disk.vote() == *vote),
+            Expectation::LogTerms(id, terms) => {
                 world.disk(*id).is_some_and(|disk| disk.entries_from(0).map(|entry| &entry.term).eq(terms))
             }
-            Assertion::Leads(id, ballot) => {
+            Expectation::Leads(id, ballot) => {
                 server(id).filter(|server| server.leading().is_some()).map(Server::ballot) == *ballot
             }
-            Assertion::Voters(id, voters) => {
-                server(id).is_some_and(|server| server.voters(world.config()).to_vec() == voters)
+            Expectation::Voters(id, voters) => {
+                server(id).is_some_and(|server| server.voters(world.config()).to_vec() == *voters)
             }
-            Assertion::Store(id, pair) => server(id).is_some_and(|server| stores(&server.applied, pair)),
+            Expectation::Store(id, pair) => server(id).is_some_and(|server| stores(&server.applied, pair)),
             _ => holds_of_log(expectation, world),
         }
     }

@@ -1,6 +1,6 @@
 //! Reads a user's code from a scenario, and evaluates expectations.
 
-use crate::scenario::{Assertion, Expectation, ScenarioProtocol, Settings, SlotContent};
+use crate::scenario::{Expectation, ScenarioProtocol, Settings, SlotContent};
 use paxos_engine::node::{CodeTask, NodeId, Protocol, Slot, Value};
 use paxos_engine::sim::Simulation;
 use paxos_engine::sim::limits::LASTING_TIMEOUTS;
@@ -24,20 +24,20 @@ impl ScenarioProtocol for ScriptNode {
         let decided = world.ledger().learned();
         let in_slot = |slot: &Slot, value: &Value| decided.of(*slot).any(|it| it.value == *value);
         let leads = |node: NodeId| world.running_node(node).is_some_and(|node| node.leads.is_some());
-        match expectation.assertion() {
-            Assertion::Chosen(value) => decided.iter().any(|it| it.value == *value),
-            Assertion::NothingChosen => decided.is_empty(),
-            Assertion::Slot(slot, SlotContent::Operation(value)) => in_slot(slot, value),
-            Assertion::Slot(slot, SlotContent::Nothing) => decided.of(*slot).next().is_none(),
-            Assertion::Slot(slot, SlotContent::NoOp) => decided.of(*slot).any(|it| it.value.is_null()),
-            Assertion::Answered(client, count) => Self::progress(*client, world) == Some((*count).into()),
-            Assertion::Rule(rule, holds) => world.ledger().refusal().is_none_or(|(_, it)| it.rule != rule) == holds,
-            Assertion::Learned(node, None) => !has_decided(world, *node),
-            Assertion::Learned(node, Some(value)) => decided.iter().any(|it| it.node == *node && it.value == *value),
-            Assertion::Leads(node, None) => !leads(*node),
-            Assertion::IsLeader(&node) => leads(node),
-            Assertion::Up(node, up) => world.running_node(*node).is_some() == *up,
-            Assertion::Property(property, holds) => {
+        match expectation {
+            Expectation::Chosen(value) => decided.iter().any(|it| it.value == *value),
+            Expectation::NothingChosen => decided.is_empty(),
+            Expectation::Slot(slot, SlotContent::Operation(value)) => in_slot(slot, value),
+            Expectation::Slot(slot, SlotContent::Nothing) => decided.of(*slot).next().is_none(),
+            Expectation::Slot(slot, SlotContent::NoOp) => decided.of(*slot).any(|it| it.value.is_null()),
+            Expectation::Answered(client, count) => Self::progress(*client, world) == Some((*count).into()),
+            Expectation::Rule(rule, holds) => world.ledger().refusal().is_none_or(|(_, it)| it.rule != *rule) == *holds,
+            Expectation::Learned(node, None) => !has_decided(world, *node),
+            Expectation::Learned(node, Some(value)) => decided.iter().any(|it| it.node == *node && it.value == *value),
+            Expectation::Leads(node, None) => !leads(*node),
+            Expectation::IsLeader(node) => leads(*node),
+            Expectation::Up(node, up) => world.running_node(*node).is_some() == *up,
+            Expectation::Property(property, holds) => {
                 property.check(world.ledger(), Self::quorums(world.config()), world.node_count()).is_none() == *holds
             }
             _ => false,

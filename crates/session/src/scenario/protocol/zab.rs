@@ -1,7 +1,7 @@
 //! Reads the settings of Zab from a scenario, and evaluates expectations.
 
 use crate::scenario::protocol::log::{answered, holds_of_log, stores};
-use crate::scenario::{Assertion, Expectation, Problem, ScenarioProtocol, Settings};
+use crate::scenario::{Expectation, Problem, ScenarioProtocol, Settings};
 use paxos_engine::node::{Ballot, NodeId, Quorums, Slot, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_engine::world::{self, Chosen, Ledger, World};
@@ -85,23 +85,25 @@ impl<S: ScenarioService> ScenarioProtocol for Zab<S> {
     /// with `acceptedEpoch` and ignores the ballot's node.
     fn holds(expectation: &Expectation, world: &World<Self>) -> bool {
         let server = |id: NodeId| world.running_node(id).and_then(Self::server);
-        match expectation.assertion() {
-            Assertion::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| {
+        match expectation {
+            Expectation::Promised(node, ballot) => world.disk(*node).is_some_and(|disk| {
                 let wanted = ballot.map_or(0, |ballot| ballot.round);
                 disk.accepted_epoch == wanted
             }),
-            Assertion::Leads(node, ballot) => {
+            Expectation::Leads(node, ballot) => {
                 let leads = server(*node).and_then(|server| match server.role() {
                     ZabRole::Leading(leading) if leading.stage == LeaderPhase::Broadcast => leading.epoch,
                     _ => None,
                 });
                 leads.map(|epoch| Ballot::new(epoch, *node)) == *ballot
             }
-            Assertion::Exists(node, path, exists) => {
+            Expectation::Exists(node, path, exists) => {
                 server(*node).is_some_and(|server| S::has_node(server.applied(), path) == *exists)
             }
-            Assertion::Voters(&node, voters) => server(node).is_some() && world.config().all_voters().eq(voters),
-            Assertion::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
+            Expectation::Voters(node, voters) => {
+                server(*node).is_some() && world.config().all_voters().eq(voters.iter().copied())
+            }
+            Expectation::Store(node, pair) => server(*node).is_some_and(|server| S::stores(server.applied(), pair)),
             _ => holds_of_log(expectation, world),
         }
     }

@@ -188,9 +188,9 @@ fn expectation(protocol: ProtocolName, roster: Roster) -> impl Strategy<Value = 
         (client(roster), option::of(value())).prop_map(|(client, answer)| Expectation::Told(client, answer)),
         (server(roster), option::of(ballot)).prop_map(|(node, ballot)| Expectation::Leads(node, ballot)),
         (any_node(roster), any::<bool>()).prop_map(|(node, up)| Expectation::Up(node, up)),
-        server(roster).prop_map(Expectation::leader),
+        server(roster).prop_map(Expectation::IsLeader),
         (server(roster), prop::collection::btree_set(server(roster), 1..4))
-            .prop_map(|(node, voters)| Expectation::voters(node, voters.into_iter().collect())),
+            .prop_map(|(node, voters)| Expectation::Voters(node, voters.into_iter().collect())),
         Just(Expectation::NothingChosen),
         (property, any::<bool>()).prop_map(|(property, holds)| Expectation::Property(property, holds)),
     ]

@@ -2,7 +2,7 @@
 
 use super::revisions::Revision;
 use super::sightings::Sighting;
-use crate::scenario::{Assertion, Expectation, ScriptLine, Settings, Statement};
+use crate::scenario::{Expectation, ScriptLine, Settings, Statement};
 use crate::session::digest_of;
 use crate::session::history::any_timeline::{self, Advanced, AnyState, AnyTimeline};
 use crate::session::history::build_view;
@@ -102,8 +102,9 @@ impl Branch {
         self.sync_entries();
         self.renew_sightings();
         self.watch_goal(false);
-        let is_caption =
-            |reached: &&Reached| self.lines.get(reached.place).is_some_and(|line| line.item.what.caption().is_some());
+        let is_caption = |reached: &&Reached| {
+            self.lines.get(reached.place).is_some_and(|line| line.item.what.shown_text().is_some())
+        };
         self.event_index.captions.truncate(self.timeline.reached().iter().filter(is_caption).count());
         self.event_index.focus.truncate(self.event_index.captions.len());
         let done = self.timeline.frontier().next_entry();
@@ -231,10 +232,11 @@ impl Branch {
         };
         self.note_sightings();
         match self.lines.get(index).map(|line| &line.item.what) {
-            Some(statement) if let Some(words) = statement.caption() => {
-                let caption = (events_before, moment, build_view::words(&words));
+            Some(statement) if let Some(words) = statement.shown_text() => {
+                let caption = (events_before, moment, build_view::words(words));
                 self.event_index.captions.push(caption);
-                self.event_index.focus.push(statement.caption_focus());
+                let focus = statement.as_caption().map(|caption| caption.focus.clone());
+                self.event_index.focus.push(focus.unwrap_or_default());
             }
             Some(Statement::Expect(expectation)) => self.verdicts.push((index, self.holds(expectation))),
             Some(Statement::RunUntil(goal)) => self.verdicts.push((index, self.meets(goal))),
@@ -255,7 +257,7 @@ impl Branch {
             Expectation::ToldTimes(client, text, count) => {
                 self.event_index.responses.count(*client, text, position) == *count as usize
             }
-            _ if let Assertion::Quantified(quantifier, subject) = expectation.assertion() => {
+            Expectation::Quantified(quantifier, subject) => {
                 let has_example = match quantifier.is_about_time() {
                     true => self.has_seen(subject, state, position),
                     false => NodeId::all(self.server_count).any(|server| state.holds(&subject.about(server))),

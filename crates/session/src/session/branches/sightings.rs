@@ -1,7 +1,7 @@
 //! Implements `expect ever` and `expect never`: the branch looks for their subjects after each event.
 
 use super::branch::Branch;
-use crate::scenario::{Assertion, Expectation, Statement};
+use crate::scenario::{Expectation, Statement};
 use crate::session::history::any_timeline::AnyState;
 
 /// The first positions at which a subject held.
@@ -17,10 +17,9 @@ impl Branch {
     pub(super) fn renew_sightings(&mut self) {
         let (known, count) = (std::mem::take(&mut self.sightings), self.event_count());
         let subjects = self.lines.iter().filter_map(|line| match &line.item.what {
-            Statement::Expect(expected) => match expected.assertion() {
-                Assertion::Quantified(quantifier, subject) if quantifier.is_about_time() => Some(subject),
-                _ => None,
-            },
+            Statement::Expect(Expectation::Quantified(quantifier, subject)) if quantifier.is_about_time() => {
+                Some(&**subject)
+            }
             _ => None,
         });
         let renewed = |subject: &Expectation| {

@@ -253,7 +253,6 @@ impl SessionCheck {
     }
 
     /// Enforces the bound on memory with what the caller has measured. The search itself only estimates.
-    #[doc(hidden)]
     pub fn check_memory(&mut self, used_bytes: usize) {
         self.search.check_memory(used_bytes);
     }

@@ -35,7 +35,6 @@ impl Session {
     }
 
     /// Like [`Session::check`], within further bounds.
-    #[doc(hidden)]
     pub fn narrow_check(
         &self,
         from: CheckFrom,
@@ -73,7 +72,6 @@ impl Session {
     }
 
     /// Returns the requests that a search of these questions may make.
-    #[doc(hidden)]
     pub fn searched_requests(&self, from: CheckFrom, questions: &[Question]) -> Vec<(NodeId, Value)> {
         let own = requests_of(&self.remaining_commands(from));
         if !own.is_empty() || from == CheckFrom::Here {
@@ -112,7 +110,6 @@ impl Session {
         ChaosSearch::new(&self.chaos_scenario(wipes), first_seed, runs)
     }
 
-    #[doc(hidden)]
     pub fn chaos_scenario(&self, wipes: u8) -> Scenario {
         let mut scenario = self.to_scenario(false);
         scenario.settings.allow.wipes = wipes;

@@ -40,7 +40,6 @@ impl TestEvidence {
     }
 
     /// The run must have been played to its end.
-    #[doc(hidden)]
     pub fn of_run(session: &Session, failure: TestFailure) -> Option<Self> {
         let view = session.view_at(usize::MAX);
         match failure {

@@ -24,7 +24,6 @@ impl Session {
     }
 
     /// Looks only at the events with these indexes. The start of the nodes belongs to index 0.
-    #[doc(hidden)]
     pub fn code_warnings_in(&self, events: Range<usize>) -> Vec<ContractError> {
         let (settings, history) = (&self.scenario().settings, self.history());
         let events = events.start..events.end.min(history.event_count()).min(MAX_READ_EVENTS);

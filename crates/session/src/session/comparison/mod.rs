@@ -8,7 +8,7 @@ mod replies;
 
 use super::history::any_timeline::AnyState;
 use super::{EntryView, EventView, NodeView, RunHistory, Session, View};
-use crate::scenario::{ComparisonMode, MAX_TICK, Scenario, ScriptLine, Statement};
+use crate::scenario::{ComparisonMode, Expectation, MAX_TICK, Scenario, ScriptLine, Statement};
 use elections::ElectionComparison;
 use paxos_engine::node::{MAX_CLIENTS, NodeId, Slot, Value};
 use paxos_engine::sim::Moment;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// The comparison run, and how much of it has been compared with the main run.
 #[derive(Clone, Debug)]
 pub(super) struct ComparisonRun {
-    session: Box<Session>,
+    session: Rc<Session>,
     /// The number of leading events that are equal in both runs.
     equal_events: usize,
     /// The common prefix of chosen commands, in the main run and in the comparison run.
@@ -114,17 +114,17 @@ impl ComparisonRun {
         let settings = main.scenario.settings.comparison_settings()?;
         let (lines, goals) = (main.branch().lines.iter().enumerate(), main.goal_indices());
         let body = lines.map(|(index, line)| comparison_item(&line.item, goals.contains(&index))).collect();
-        let session = Box::new(Session::new(Scenario { body, ..Scenario::new(settings) }));
+        let session = Rc::new(Session::new(Scenario { body, ..Scenario::new(settings) }));
         let (common_prefix, elections, replies) = Default::default();
         Some(Self { session, equal_events: 0, common_prefix, divergence: None, elections, replies })
     }
 
-    pub fn session(&self) -> &Session {
+    pub fn session(&self) -> &Rc<Session> {
         &self.session
     }
 
     pub fn session_mut(&mut self) -> &mut Session {
-        &mut self.session
+        Rc::make_mut(&mut self.session)
     }
 
     pub fn difference(&self, main: &Session) -> Option<RunDifference> {
@@ -150,12 +150,15 @@ impl ComparisonRun {
 
     /// Moves to the main run's tick, and compares the new events.
     pub fn follow(&mut self, main: &Session) {
-        match main.moment() == Moment::default() && main.cursor().position == 0 {
-            true => self.session.seek_position(0),
-            false => _ = self.session.play_to(main.moment().tick),
+        let session = self.session_mut();
+        if main.moment() == Moment::default() && main.cursor().position == 0 {
+            session.seek_position(0);
+        } else {
+            session.play_to(main.moment().tick);
         }
         // Simulate one event ahead, so that `next_tick` gives the same answer on first play and on replay.
-        let (position, branch) = (self.session.cursor().position, self.session.tree.branch_mut());
+        let position = session.cursor().position;
+        let branch = session.tree.branch_mut();
         while branch.event_count() <= position && branch.advance(Moment::after_tick(MAX_TICK)) {}
         let (here, beside) = (main.history(), self.session.history());
         let both = here.event_count().min(beside.event_count());
@@ -316,9 +319,7 @@ fn lost_commands<'a>(
 fn comparison_item(item: &ScriptLine, is_goal: bool) -> ScriptLine {
     use Statement::*;
     let what = match &item.what {
-        Expect(both) if !is_goal && let crate::scenario::Assertion::Beside(own) = both.assertion() => {
-            Expect(own.clone())
-        }
+        Expect(Expectation::Beside(own)) if !is_goal => Expect((**own).clone()),
         Expect(_) | Caption(_) | Prompt(_) | Because(_) | Ask(_) | Answer(_) | Pick(_) => Comment(String::new()),
         other => other.clone(),
     };

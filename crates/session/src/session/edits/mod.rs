@@ -16,7 +16,7 @@ pub use trial::Trial;
 use super::views::look_ahead::LookAhead;
 use super::views::outline::{MAX_OUTLINED_EVENTS, Outline};
 use super::{Session, Slice};
-use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_engine::sim::{Command, CommandError, Moment, Refusal};
 use std::cell::RefCell;
 use std::rc::Rc;
 pub(super) use trial::Baseline;
@@ -48,15 +48,15 @@ pub enum Fixity {
     TooLong,
 }
 
-impl From<Fixity> for CommandError {
+impl From<Fixity> for Refusal {
     fn from(fixity: Fixity) -> Self {
         let run = match fixity {
             Fixity::Manual => "a manual run",
             Fixity::Beside => "two runs side by side",
             Fixity::Asks => "a run with a question or an exercise",
-            Fixity::TooLong => return Self::TooManyEvents(MAX_OUTLINED_EVENTS),
+            Fixity::TooLong => return CommandError::TooManyEvents(MAX_OUTLINED_EVENTS).into(),
         };
-        Self::Refused(format!("{run} cannot be edited"))
+        CommandError::Refused(format!("{run} cannot be edited")).into()
     }
 }
 
@@ -77,7 +77,7 @@ impl Previewer {
     ///
     /// # Errors
     /// Fails if the edit's command is impossible at its tick, or if its subject does not exist.
-    pub fn begin(&self, edit: &Edit) -> Result<Trial, CommandError> {
+    pub fn begin(&self, edit: &Edit) -> Result<Trial, Refusal> {
         Trial::new(&self.baseline, edit)
     }
 
@@ -85,7 +85,7 @@ impl Previewer {
     ///
     /// # Errors
     /// See [`Self::begin`].
-    pub fn trial(&self, edit: &Edit) -> Result<Rc<Trial>, CommandError> {
+    pub fn trial(&self, edit: &Edit) -> Result<Rc<Trial>, Refusal> {
         let known = self.last.borrow().clone().filter(|trial| trial.edit == *edit);
         let trial = known.map_or_else(|| self.begin(edit).map(Rc::new), Ok)?;
         self.last.replace(Some(Rc::clone(&trial)));
@@ -100,7 +100,6 @@ impl Previewer {
 
 impl Session {
     /// Returns `None` if the run can be edited.
-    #[doc(hidden)]
     pub fn fixity(&self) -> Option<Fixity> {
         let settings = &self.scenario.settings;
         match () {
@@ -112,7 +111,6 @@ impl Session {
     }
 
     /// Returns `None` unless the run can be edited. It stays the same as long as the outline does.
-    #[doc(hidden)]
     pub fn previewer(&self) -> Option<Rc<Previewer>> {
         let outline = self.outline();
         let base = outline.played().filter(|_| self.fixity().is_none())?;
@@ -124,13 +122,11 @@ impl Session {
     ///
     /// # Errors
     /// Fails if the run cannot be edited, or the edit is impossible.
-    #[doc(hidden)]
-    pub fn trial(&self, edit: &Edit) -> Result<Rc<Trial>, CommandError> {
+    pub fn trial(&self, edit: &Edit) -> Result<Rc<Trial>, Refusal> {
         self.previewer().ok_or_else(|| self.fixity().unwrap_or(Fixity::TooLong))?.trial(edit)
     }
 
     /// Plays all that [`Session::edit`] and the next outline need. Returns false if the slice ends first.
-    #[doc(hidden)]
     pub fn prepare_edit(&self, trial: &Trial, slice: &mut Slice) -> bool {
         if trial.advance(slice).is_none() {
             return false;
@@ -146,11 +142,10 @@ impl Session {
     ///
     /// # Errors
     /// Fails without changing the run if the edit is impossible or the run has reached a limit.
-    #[doc(hidden)]
-    pub fn edit(&mut self, edit: &Edit) -> Result<(), CommandError> {
+    pub fn edit(&mut self, edit: &Edit) -> Result<(), Refusal> {
         let trial = self.trial(edit)?;
         if self.tree.shares_lines() && self.tree.branches().len() >= super::MAX_BRANCHES {
-            return Err(CommandError::TooManyBranches(super::MAX_BRANCHES));
+            return Err(CommandError::TooManyBranches(super::MAX_BRANCHES).into());
         }
         trial.play(&mut Slice::endless());
         let mut session = self.clone();
@@ -165,13 +160,11 @@ impl Session {
     }
 
     /// Whether undo would take back an edit, which may be the removal of its command.
-    #[doc(hidden)]
     pub fn undoes_edit(&self) -> bool {
         self.tree.last_revision().is_some_and(|revision| revision.entered_at.is_none())
     }
 
     /// Returns the indices of the lines that the user entered.
-    #[doc(hidden)]
     pub fn own_lines(&self) -> Vec<usize> {
         self.branch().moves().map(|(line, _)| line).collect()
     }

@@ -32,7 +32,6 @@ fn is_statement(item: &ScriptLine) -> bool {
 
 impl Session {
     /// A branch that the user opened on the stage becomes the whole scenario, because it is the story that they see.
-    #[doc(hidden)]
     pub fn authored(&self) -> AuthoredRun {
         let is_alone = self.tree.current() > 0 && self.has_manual_commands() && !self.scenario.is_exercise();
         AuthoredRun {
@@ -42,7 +41,6 @@ impl Session {
     }
 
     /// Returns the authored run with more lines at the cursor. Unlike [`Session::execute`], never opens a branch.
-    #[doc(hidden)]
     pub fn authored_with(&self, statements: Vec<Statement>) -> AuthoredRun {
         let AuthoredRun { scenario, branch } = self.authored();
         let mut copy = AuthoredRun { scenario, branch }.open(self.moment());
@@ -63,7 +61,6 @@ impl Session {
     }
 
     /// Returns the authored run with a command at the cursor. In an exercise, the command starts a model solution.
-    #[doc(hidden)]
     pub fn authored_with_command(&self, command: Command) -> AuthoredRun {
         let what = Statement::Command(command);
         if self.tree.current() > 0 || self.branch().exercise_index().is_none_or(|ask| !self.has_executed(ask)) {
@@ -84,7 +81,6 @@ impl Session {
     }
 
     /// Whether the cursor lies between a question and its last answer, or in an exercise.
-    #[doc(hidden)]
     pub fn is_inside_task(&self) -> bool {
         let is_open = |ask: usize, last: usize| self.has_executed(ask) && !self.has_executed(last);
         let questions = self.branch().questions();
@@ -93,7 +89,6 @@ impl Session {
     }
 
     /// Whether an exercise could not begin at `start`, because a question or an exercise is open there.
-    #[doc(hidden)]
     pub fn is_task_open_at(&self, start: Moment) -> bool {
         let mut copy = self.clone();
         copy.seek(start);
@@ -101,7 +96,6 @@ impl Session {
     }
 
     /// Returns the commands from `start` up to the cursor, each with the moment right before it.
-    #[doc(hidden)]
     pub fn commands_since(&self, start: Moment) -> Vec<(Moment, Command)> {
         let done = self.branch().commands().filter(|(index, _)| self.has_executed(*index));
         let timed = done.filter_map(|(index, command)| Some((self.branch().event_of_line(index)?.1, command.clone())));
@@ -120,7 +114,6 @@ impl Session {
 
     /// Returns an exercise that begins at `start`. The commands from there to the cursor become its model solution.
     /// The other lines after `start` become comments. Without `due`, the goals may be met at any time.
-    #[doc(hidden)]
     pub fn as_exercise(&self, start: Moment, text: Bilingual, goals: &[Expectation], due: Option<Moment>) -> Scenario {
         let ((mut scenario, rest), moves) = (self.split_at(start), self.commands_since(start));
         let line = |at, what| ScriptLine { at, what, line: 0 };
@@ -145,7 +138,6 @@ impl Session {
     }
 
     /// Returns the line number of the last executed statement in `written`, which is this run's [`Session::authored`].
-    #[doc(hidden)]
     pub fn last_executed_line(&self, written: &AuthoredRun) -> Option<u32> {
         let executed = |lines: &[BranchLine]| lines.iter().filter(|line| is_statement(&line.item)).count();
         let (mut owner, mut done) = (self.tree.current(), self.lines_done().min(self.branch().lines.len()));
@@ -165,7 +157,6 @@ impl Session {
     }
 
     /// Moves the cursor to the statement with this line number in `written`. Returns false if there is none.
-    #[doc(hidden)]
     pub fn seek_written_line(&mut self, written: &AuthoredRun, line: u32) -> bool {
         let bodies = std::iter::once(&written.scenario.body).chain(written.scenario.branches.iter().map(|it| &it.body));
         let position_in =

@@ -1,6 +1,6 @@
 //! The state of an exercise and its goals.
 
-use crate::scenario::{Ask, AskKind, Expectation, Statement};
+use crate::scenario::{Ask, Expectation, Statement};
 use crate::session::branches::branch::Branch;
 use crate::session::history::build_view;
 use crate::session::{Session, Words};
@@ -100,16 +100,16 @@ impl GoalLine<'_> {
 pub(super) fn exercise_view(run: &Session, ask: usize) -> Option<ExerciseView> {
     let (branch, done) = (run.branch(), run.lines_done());
     let item = &branch.lines[ask].item;
-    let Statement::Ask(Ask { kind: AskKind::Exercise { moves }, .. }) = &item.what else { return None };
+    let Statement::Ask(Ask { text, kind }) = &item.what else { return None };
     let goals: Vec<_> = run.goal_lines().iter().map(|goal| goal_view(run, goal)).collect();
     let is_played = ask < done && branch.moves().all(|(index, _)| index < done);
     Some(ExerciseView {
         line: item.line,
-        words: build_view::words(&*item.what.caption()?),
+        words: build_view::words(text),
         asked_at: branch.reached_at(ask),
         started: ask < done,
         moves: branch.counted_moves().map(|(_, command)| command.clone()).collect(),
-        moves_allowed: *moves,
+        moves_allowed: kind.enough_moves(),
         solved: is_played && !goals.is_empty() && goals.iter().all(GoalView::is_met),
         missed: goals.iter().any(|goal| !goal.holds && matches!(goal.timing, GoalTiming::Judged(_))),
         goals,

@@ -30,7 +30,6 @@ const CANNOT_BE_DONE: &str = "My answer: it cannot be done.";
 
 impl Scenario {
     /// Whether the scenario comes from [`Session::hand_in_impossible`].
-    #[doc(hidden)]
     pub fn is_answered_impossible(&self) -> bool {
         self.body.iter().any(|line| matches!(&line.what, Statement::Comment(text) if text.trim() == CANNOT_BE_DONE))
     }
@@ -114,7 +113,6 @@ impl Session {
     }
 
     /// Returns the link with which a learner says that a puzzle cannot be solved.
-    #[doc(hidden)]
     pub fn hand_in_impossible(&self) -> Result<String, LinkError> {
         let mut answer = self.handout();
         answer.body.push(ScriptLine { at: None, what: Statement::Comment(CANNOT_BE_DONE.to_owned()), line: 0 });

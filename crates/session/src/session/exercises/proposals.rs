@@ -167,8 +167,8 @@ pub fn goal_proposals(run: &Session, start: Moment, node: Option<NodeId>) -> Vec
 
 /// Outcomes come first, and the protocol's bookkeeping last.
 fn rank(fact: &Expectation) -> u8 {
-    use crate::scenario::Assertion::*;
-    match fact.assertion() {
+    use Expectation::*;
+    match fact {
         Property(..) | Rule(..) | Progress(_) | Chosen(_) | NothingChosen | LogTerms(..) | IsLeader(_) | Voters(..) => {
             0
         }

@@ -2,7 +2,7 @@
 
 use crate::scenario::{Scenario, ScriptLine, Statement, code_section, format, parse};
 use crate::session::{GoalTiming, MAX_BRANCHES, Session};
-use paxos_engine::sim::{Command, CommandError, Moment};
+use paxos_engine::sim::{Command, CommandError, Moment, Refusal};
 
 /// A command and the moment at which the learner gives it.
 pub type TimedMove = (Moment, Command);
@@ -38,8 +38,7 @@ impl Session {
     ///
     /// # Errors
     /// Fails without changing the run if this move is refused, or makes a later one impossible.
-    #[doc(hidden)]
-    pub fn insert_move(&mut self, tick: u64, command: Command) -> Result<(), CommandError> {
+    pub fn insert_move(&mut self, tick: u64, command: Command) -> Result<(), Refusal> {
         let mut played = self.clone();
         played.play_to_outcome();
         let branch = played.branch();
@@ -70,7 +69,6 @@ impl Session {
     }
 
     /// Returns a copy with one branch that ends at the cursor, or at the exercise's start if that is later.
-    #[doc(hidden)]
     pub fn scratch_copy(&self) -> Session {
         let mut copy = self.clone();
         if copy.exercise().is_some_and(|exercise| !exercise.started) {
@@ -82,8 +80,7 @@ impl Session {
     }
 
     /// Plays on to the move's moment, unless it has passed, and makes the move. Returns the actual moment.
-    #[doc(hidden)]
-    pub fn play_move(&mut self, (moment, command): &TimedMove) -> Result<Moment, CommandError> {
+    pub fn play_move(&mut self, (moment, command): &TimedMove) -> Result<Moment, Refusal> {
         if *moment > self.moment() {
             if self.tree.has_later_moves() && self.tree.branches().len() < MAX_BRANCHES {
                 self.fork_without_later_moves();

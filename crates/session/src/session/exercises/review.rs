@@ -6,7 +6,7 @@ use crate::scenario::{format_command, format_expectation};
 use crate::session::puzzles::MAX_PUZZLE_EVENTS;
 use crate::session::{ExerciseView, MAX_TASK_EVENTS, QuestionView, Session};
 use paxos_engine::node::Variant;
-use paxos_engine::sim::{CommandError, ExerciseRule};
+use paxos_engine::sim::ExerciseRule;
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -179,7 +179,7 @@ impl Review {
             Err(AttemptError::TooLong) => return self.too_long(line),
             Err(AttemptError::Refused(command, error)) => {
                 let start = self.untouched.as_ref().and_then(|exercise| exercise.asked_at);
-                let start = start.filter(|_| error == CommandError::AgainstRules(ExerciseRule::TooEarly));
+                let start = start.filter(|_| error == ExerciseRule::TooEarly.into());
                 let hint = start.map(|(_, at)| format!(". Use “branch from 1 at {at}”")).unwrap_or_default();
                 let text = format!("the model solution cannot play “{}”: {error}{hint}", format_command(&command));
                 return self.flaw(line, "solution-refused", text);

@@ -1,6 +1,6 @@
 //! The actual values behind a failed expectation, expressed as expectations that would have held.
 
-use crate::scenario::{Assertion, Expectation, Quantifier, SlotContent};
+use crate::scenario::{Expectation, Quantifier, SlotContent};
 use crate::session::history::viewable::Viewable;
 use crate::session::{NodeView, RoleView, ServerView, Session, View};
 use crate::with_running;
@@ -12,68 +12,67 @@ const MAX_LISTED: usize = 8;
 
 /// The view is this run's, so an expectation about the comparison run gives `None`.
 pub(crate) fn actual_values_in(run: &Session, expectation: &Expectation, view: &View) -> Option<Vec<Expectation>> {
-    use Assertion as A;
     use Expectation::*;
     let position = view.position;
     let server = |id: NodeId| view.node(id)?.server.as_ref();
-    let found = match expectation.assertion() {
+    let found = match *expectation {
         _ if let Some(own) = with_running!(view.protocol, P => P::actual_value(expectation, view)) => own,
-        A::Beside(_) => return None,
-        A::Quantified(Quantifier::NoServer, subject) => {
+        Beside(_) => return None,
+        Quantified(Quantifier::NoServer, ref subject) => {
             let each = NodeId::all(view.node_count).map(|server| subject.about(server));
             return Some(each.filter(|fact| run.holds_at(fact, position)).take(MAX_LISTED).collect());
         }
-        A::Quantified(quantifier, subject) => quantifier.opposite().of(subject.clone()),
-        A::Chosen(_) | A::NothingChosen => return Some(chosen(view)),
-        A::Slot(&slot, _) => {
+        Quantified(quantifier, ref subject) => Quantified(quantifier.opposite(), subject.clone()),
+        Chosen(_) | NothingChosen => return Some(chosen(view)),
+        Slot(slot, _) => {
             let first = run.history().first_chosen(slot).filter(|_| !is_slot_empty(run, slot, view));
             Slot(slot, first.map_or(SlotContent::Nothing, |(_, value)| slot_content(value)))
         }
-        A::Learned(&id, _)
-        | A::Leads(&id, _)
-        | A::IsLeader(&id)
-        | A::Voters(&id, _)
-        | A::Applied(&id, _)
-        | A::Store(&id, _)
-        | A::Exists(&id, ..)
-        | A::Answered(&id, _)
+        Learned(id, _)
+        | Leads(id, _)
+        | IsLeader(id)
+        | Voters(id, _)
+        | Applied(id, _)
+        | Store(id, _)
+        | Exists(id, ..)
+        | Answered(id, _)
             if !view.node(id)?.up =>
         {
             Up(id, false)
         }
-        A::Voters(&id, _) => {
+        Voters(id, _) => {
             let latest = server(id)?.voters.last().map(|(_, latest)| latest.clone());
-            Expectation::voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect()))
+            Voters(id, latest.unwrap_or_else(|| NodeId::all(view.voter_count).collect()))
         }
-        A::Learned(&id, _) => {
+        Learned(id, _) => {
             Learned(id, view.node(id)?.memory.as_ref()?.learned.as_ref().map(|(vote, _)| vote.value.clone()))
         }
-        A::Term(&id, _) => Term(id, server(id)?.term()),
-        A::LogTerms(&id, _) => Expectation::log_terms(id, view.log_terms(id)?),
-        A::Promised(&id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
-        A::Promised(&id, &expected) => Promised(id, promised(view.node(id)?, expected)),
-        A::Accepted(&id, _) | A::VotedFor(&id, _) => {
+        Term(id, _) => Term(id, server(id)?.term()),
+        LogTerms(id, _) => LogTerms(id, view.log_terms(id)?),
+        Promised(id, _) if view.protocol.has_terms() => Promised(id, view.node(id)?.disk_promised),
+        Promised(id, expected) => Promised(id, promised(view.node(id)?, expected)),
+        Accepted(id, _) | VotedFor(id, _) => {
             Accepted(id, view.node(id)?.disk_vote.clone().map(|vote| (vote.ballot, vote.value)))
         }
-        A::Leads(&id, _) | A::IsLeader(&id) => Leads(id, led_ballot(view.node(id)?)),
-        A::Applied(&id, _) => Applied(id, server(id)?.commit),
-        A::Store(&id, pair) => Store(id, stored(server(id)?, pair)),
-        A::Answered(&id, _) => Answered(id, run.commands_answered(id, position)?.0.try_into().ok()?),
-        A::Exists(&id, path, &exists) => Exists(id, path.clone(), !exists),
-        A::ToldTimes(&id, text, _) => {
+        Leads(id, _) | IsLeader(id) => Leads(id, led_ballot(view.node(id)?)),
+        Applied(id, _) => Applied(id, server(id)?.commit),
+        Store(id, ref pair) => Store(id, stored(server(id)?, pair)),
+        Answered(id, _) => Answered(id, run.commands_answered(id, position)?.0.try_into().ok()?),
+        Exists(id, ref path, exists) => Exists(id, path.clone(), !exists),
+        ToldTimes(id, ref text, _) => {
             ToldTimes(id, text.clone(), run.history().times_told(id, text, position).try_into().ok()?)
         }
-        A::Told(&id, _) => {
+        Told(id, _) => {
             let mut responses = recent_responses(run, id, position);
             if responses.is_empty() {
                 responses = run.actual_values_at(&Answered(id, 0), position)?;
             }
             return Some(responses);
         }
-        A::Up(&id, &up) => Up(id, !up),
-        A::Rule(rule, holds) => Expectation::rule(rule, !holds),
-        A::Progress(&holds) => Progress(!holds),
-        A::Property(&property, &holds) => Property(property, !holds),
+        Up(id, up) => Up(id, !up),
+        Rule(rule, holds) => Rule(rule, !holds),
+        Progress(holds) => Progress(!holds),
+        Property(property, holds) => Property(property, !holds),
     };
     Some(vec![found])
 }

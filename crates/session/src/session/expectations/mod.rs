@@ -4,7 +4,7 @@ pub(super) mod actual;
 
 use super::Session;
 use super::branches::branch::Branch;
-use crate::scenario::{Assertion, Expectation, Statement, format_expectation, format_what};
+use crate::scenario::{Expectation, Statement, format_expectation, format_what};
 use actual::actual_values_in;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Moment;
@@ -86,8 +86,8 @@ impl Session {
     }
 
     fn actual_values_at(&self, expectation: &Expectation, position: usize) -> Option<Vec<Expectation>> {
-        match expectation.assertion() {
-            Assertion::Beside(inner) => {
+        match expectation {
+            Expectation::Beside(inner) => {
                 let found = self.comparison()?.actual_values_at(inner, position)?;
                 Some(found.into_iter().map(|found| Expectation::Beside(Box::new(found))).collect())
             }
@@ -102,8 +102,8 @@ impl Session {
 
     /// Whether the expectation holds after `position` events of the run that it is about.
     pub(super) fn holds_at(&self, expectation: &Expectation, position: usize) -> bool {
-        match expectation.assertion() {
-            Assertion::Beside(inner) => self.comparison().is_some_and(|other| other.holds_at(inner, position)),
+        match expectation {
+            Expectation::Beside(inner) => self.comparison().is_some_and(|other| other.holds_at(inner, position)),
             _ if position == self.cursor().position => {
                 self.branch().holds_in(expectation, &*self.cursor().state, position)
             }

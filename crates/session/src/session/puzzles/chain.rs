@@ -1,7 +1,7 @@
 //! Picks the chain that explains how a try at a puzzle has ended.
 
 use super::{PuzzleSearch, PuzzleView};
-use crate::scenario::{Assertion, Expectation};
+use crate::scenario::Expectation;
 use crate::session::edits::RunSummary;
 use crate::session::why::{Chains, Fact, Mishap, Step, Turn};
 use crate::session::{GoalView, Session, Slice};
@@ -12,7 +12,6 @@ impl Session {
     ///
     /// Unless the puzzle is solved, the chain lights no message like one that a solution acts on. While `search` has
     /// not ended, it lights only those that the user has edited.
-    #[doc(hidden)]
     pub fn puzzle_chain(&self, puzzle: &PuzzleView, search: &PuzzleSearch) -> Option<Turn> {
         let outline = self.outline();
         let goal = puzzle.missed_goal().cloned().or_else(|| self.won_goal())?;
@@ -85,14 +84,14 @@ fn outcome_for(goal: &Expectation, chains: &Chains<'_>, start: usize) -> Option<
 }
 
 fn concerns(goal: &Expectation, step: &Step) -> bool {
-    use Assertion as A;
+    use Expectation::*;
     let is_election = matches!(step.fact, Fact::Elected { .. } | Fact::Unelected(_) | Fact::StillLeads(_));
     let is_answer = matches!(step.fact, Fact::Answered { .. });
-    match goal.assertion() {
-        A::Quantified(_, subject) => concerns(subject, step),
-        A::Leads(..) | A::IsLeader(_) | A::Term(..) => is_election,
-        A::Told(client, _) | A::ToldTimes(client, ..) | A::Answered(client, _) => is_answer && step.node == *client,
-        A::Property(..) | A::Rule(..) => matches!(step.fact, Fact::Breaks { .. }),
+    match goal {
+        Quantified(_, subject) => concerns(subject, step),
+        Leads(..) | IsLeader(_) | Term(..) => is_election,
+        Told(client, _) | ToldTimes(client, ..) | Answered(client, _) => is_answer && step.node == *client,
+        Property(..) | Rule(..) => matches!(step.fact, Fact::Breaks { .. }),
         _ => !is_election && !is_answer,
     }
 }

@@ -2,8 +2,8 @@
 
 use super::MAX_PUZZLE_EVENTS;
 use crate::scenario::{
-    Bilingual, EditBudget, EditKind, Expectation, MAX_EDITS, Quantifier, Scenario, ScriptLine, SlotContent, Statement,
-    format, parse,
+    Ask, AskKind, Bilingual, EditBudget, EditKind, Expectation, MAX_EDITS, Quantifier, Scenario, ScriptLine,
+    SlotContent, Statement, format, parse,
 };
 use crate::session::branches::branch::Branch;
 use crate::session::edits::{Baseline, Change, Edit, Trial};
@@ -47,7 +47,8 @@ impl PuzzleDraft {
         let mut scenario = Scenario { title, ..self.plain.clone() };
         let line = |tick, what| ScriptLine { at: Some(Moment::at_tick(tick)), what, line: 0 };
         let before = scenario.body.partition_point(|line| line.at.is_some_and(|at| at.tick < self.start_tick));
-        scenario.body.insert(before, line(self.start_tick, self.budget.ask(task, true)));
+        let kind = AskKind::Puzzle { budget: self.budget, is_solvable: true };
+        scenario.body.insert(before, line(self.start_tick, Statement::Ask(Ask { text: task, kind })));
         scenario.body.push(line(self.end_tick, Statement::Expect(self.goal.clone())));
         scenario
     }
@@ -72,7 +73,6 @@ impl Session {
     ///
     /// # Errors
     /// Fails unless those faults cause an outcome.
-    #[doc(hidden)]
     pub fn as_puzzle(&self) -> Result<PuzzleDraft, NoPuzzle> {
         let outline = self.outline();
         let is_editable = self.fixity().is_none() && !self.scenario.is_puzzle();
@@ -139,7 +139,7 @@ fn goals(untouched: &Session, edits: &[TimedMove]) -> Result<Vec<Expectation>, N
     let trial =
         Trial::of_lines(&baseline, edited.branch().lines.clone(), Edit::Add(at.tick, last.clone()), last.clone());
     let consequence = trial.advance(&mut Slice::endless()).ok_or(NoPuzzle::NoOutcome)?;
-    let leads = Expectation::leader;
+    let leads = Expectation::IsLeader;
     Ok(match consequence.change {
         _ if consequence.is_luck => return Err(NoPuzzle::Luck),
         Change::Breaks(property) => vec![Expectation::Property(property, false)],

@@ -56,13 +56,11 @@ impl PuzzleView {
 
 impl Session {
     /// Whether the current branch has a puzzle. That of a model solution may lack its line.
-    #[doc(hidden)]
     pub fn has_puzzle(&self) -> bool {
         self.branch().budget().is_some()
     }
 
     /// Returns `None` unless the current branch has a puzzle. Each call plays a copy of the run.
-    #[doc(hidden)]
     pub fn puzzle(&self) -> Option<PuzzleView> {
         let budget = self.branch().budget()?;
         let played = self.at_puzzle_end();
@@ -82,7 +80,6 @@ impl Session {
     }
 
     /// Returns the puzzle without the user's edits.
-    #[doc(hidden)]
     pub fn untouched(&self) -> Self {
         Self::new(self.handout())
     }

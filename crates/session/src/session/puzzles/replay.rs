@@ -4,7 +4,7 @@ use crate::scenario::Scenario;
 use crate::session::edits::Edit;
 use crate::session::exercises::attempt::{Attempt, AttemptError};
 use crate::session::{MAX_TASK_EVENTS, Session, TimedMove};
-use paxos_engine::sim::{Command, CommandError, ExerciseRule};
+use paxos_engine::sim::{Command, Refusal};
 
 impl Attempt {
     /// Each of the `commands` counts as an edit, unless the puzzle has it at the same tick.
@@ -39,7 +39,6 @@ impl Session {
     ///
     /// # Errors
     /// Fails if an edit is impossible, or against the rules.
-    #[doc(hidden)]
     pub fn with_edits(mut self, moves: &[TimedMove]) -> Result<Self, AttemptError> {
         // An edit goes before the other lines of its tick, except in tick 0.
         let mut ordered: Vec<_> = moves.iter().enumerate().collect();
@@ -53,9 +52,7 @@ impl Session {
         let commands = run.history().commands();
         let mut own = commands.iter().filter(|it| run.lines[it.line].is_manual);
         match own.find(|it| it.message.is_some_and(|id| !run.offers_message(id))) {
-            Some(it) => {
-                Err(AttemptError::Refused(it.command.clone(), CommandError::AgainstRules(ExerciseRule::LOCKED)))
-            }
+            Some(it) => Err(AttemptError::Refused(it.command.clone(), Refusal::Locked)),
             None => Ok(self),
         }
     }

@@ -3,7 +3,7 @@
 use crate::scenario::{EditBudget, Statement};
 use crate::session::branches::branch::{Branch, BranchLine};
 use crate::session::edits::{Baseline, Edit};
-use paxos_engine::sim::{Command, CommandError, ExerciseRule};
+use paxos_engine::sim::{Command, CommandError, ExerciseRule, Refusal};
 
 fn command_of(line: &BranchLine) -> Option<&Command> {
     if let Statement::Command(command) = &line.item.what { Some(command) } else { None }
@@ -44,13 +44,10 @@ impl Branch {
 
 impl Baseline {
     /// Like [`Baseline::lines_with`], for a puzzle.
-    pub(in crate::session) fn lines_within_rules(
-        &self,
-        edit: &Edit,
-    ) -> Result<(Vec<BranchLine>, Command), CommandError> {
+    pub(in crate::session) fn lines_within_rules(&self, edit: &Edit) -> Result<(Vec<BranchLine>, Command), Refusal> {
         let run = &*self.run;
-        if let Some(rule) = self.rule_against(edit) {
-            return Err(CommandError::AgainstRules(rule));
+        if let Some(refusal) = self.rule_against(edit) {
+            return Err(refusal);
         }
         let (lines, command) = match (edit, self.lines_with(edit)) {
             (Edit::Add(tick, command @ Command::Restart(node)), Err(CommandError::NodeUp(_))) => {
@@ -61,23 +58,23 @@ impl Baseline {
             }
             (_, result) => result?,
         };
-        budget_left(&lines).ok_or(CommandError::AgainstRules(ExerciseRule::OVER_BUDGET))?;
+        budget_left(&lines).ok_or(Refusal::OverBudget)?;
         Ok((lines, command))
     }
 
-    fn rule_against(&self, edit: &Edit) -> Option<ExerciseRule> {
+    fn rule_against(&self, edit: &Edit) -> Option<Refusal> {
         let run = &*self.run;
         let is_free = match edit {
             // A line that waits for a message may stand anywhere. What counts is the message.
             Edit::Add(_, command) if command.awaited().is_some() => true,
-            Edit::Add(tick, _) if *tick < run.puzzle_start().1 => return Some(ExerciseRule::TooEarly),
-            Edit::Add(tick, _) if *tick > self.horizon => return Some(ExerciseRule::TooLate),
+            Edit::Add(tick, _) if *tick < run.puzzle_start().1 => return Some(ExerciseRule::TooEarly.into()),
+            Edit::Add(tick, _) if *tick > self.horizon => return Some(ExerciseRule::TooLate.into()),
             Edit::Add(_, command) => !run.history().hidden().has_target_of(command),
             Edit::Drop(id) | Edit::Restore(id) | Edit::Delay(id, _) => run.offers_message(*id),
             Edit::Remove(line) => run.lines.get(*line).is_some_and(|line| line.is_manual),
             Edit::Move(..) => false,
         };
-        (!is_free).then_some(ExerciseRule::LOCKED)
+        (!is_free).then_some(Refusal::Locked)
     }
 }
 

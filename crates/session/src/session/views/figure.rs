@@ -37,25 +37,23 @@ impl Subject {
 
 impl Session {
     /// Returns the chain that the current caption opens. That lasts until the cluster moves on.
-    #[doc(hidden)]
     pub fn caption_subject(&self, view: &View) -> Option<Subject> {
         let history = self.history();
         let reached = history.captions_up_to(view);
         let &(position, moment, _) = reached.last()?;
-        let mut texts = self.branch().lines.iter().map(|line| &line.item.what).filter(|what| what.caption().is_some());
-        let node = texts.nth(reached.len() - 1)?.caption_why()?;
+        let mut texts =
+            self.branch().lines.iter().map(|line| &line.item.what).filter(|what| what.shown_text().is_some());
+        let node = texts.nth(reached.len() - 1)?.as_caption()?.why?.node;
         let is_changed = view.caption.as_ref().is_some_and(|caption| caption.run_changed);
         (!is_changed && !history.has_moved_on(moment.tick, view.position)).then_some(Subject { position, node })
     }
 
     /// Reads a figure's `moment` or `end`. The run must have been played that far.
-    #[doc(hidden)]
     pub fn figure_moment(&self, text: &str) -> Option<Moment> {
         named_caption(text).map_or_else(|| host_moment(text).ok(), |name| self.caption_moment(name))
     }
 
     /// Returns the range of a figure's strip. A figure that starts between two captions opens with the earlier one.
-    #[doc(hidden)]
     pub fn figure_range(&self, moment: &str, end: &str) -> (Moment, Moment) {
         let start = self.figure_moment(moment).unwrap_or_default();
         let from = self.story().iter().map(|text| text.moment).rfind(|moment| *moment <= start).unwrap_or(start);

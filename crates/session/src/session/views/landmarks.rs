@@ -39,12 +39,11 @@ impl<'a> RunHistory<'a> {
 
 impl Session {
     /// Returns the texts up to the first open one. Like the timeline, it has no caption after the user's first command.
-    #[doc(hidden)]
     pub fn story(&self) -> Vec<StoryText<'_>> {
         let (branch, mut story, mut count) = (self.branch(), Vec::new(), 0);
         let (questions, first_move) = (branch.questions(), branch.moves().next().map_or(usize::MAX, |(line, _)| line));
         let lines = branch.lines.iter().map(|line| &line.item.what).enumerate();
-        let texts = lines.filter(|(_, statement)| statement.caption().is_some()).zip(self.history().captions());
+        let texts = lines.filter(|(_, statement)| statement.shown_text().is_some()).zip(self.history().captions());
         for ((line, statement), (position, moment, words)) in texts {
             let question = questions.iter().find(|question| question.index == line);
             let is_open = statement.is_exercise() || question.is_some_and(|question| question.pick().is_none());
@@ -70,13 +69,11 @@ impl Session {
     }
 
     /// Whether the current branch has a command of the user's.
-    #[doc(hidden)]
     pub fn is_changed(&self) -> bool {
         self.branch().moves().next().is_some()
     }
 
     /// Moves the cursor to a text. The comparison run also stops there, if it reaches that line in the same tick.
-    #[doc(hidden)]
     pub fn seek_text(&mut self, text: &StoryText<'_>) {
         self.set_cursor(text.position, text.moment);
         let Some(other) = self.comparison.as_mut().map(|other| other.session_mut()) else { return };
@@ -88,7 +85,6 @@ impl Session {
     }
 
     /// Returns the commands, new leaders and outcomes, each with the index of its event, in order.
-    #[doc(hidden)]
     pub fn turning_points(&self) -> Vec<(usize, TurningPoint<'_>)> {
         let (branch, history) = (self.branch(), self.history());
         let commands = history.commanded().zip(branch.commands());
@@ -102,10 +98,9 @@ impl Session {
     }
 
     /// Plays as far as the timeline reaches, and on to the last text if the timeline ends before it.
-    #[doc(hidden)]
     pub fn play_story(&mut self) {
         self.play_to(self.outline().end);
-        if let Some(last) = self.branch().lines.iter().rposition(|line| line.item.what.caption().is_some()) {
+        if let Some(last) = self.branch().lines.iter().rposition(|line| line.item.what.shown_text().is_some()) {
             self.play_past(last, crate::session::MAX_TASK_EVENTS);
         }
     }

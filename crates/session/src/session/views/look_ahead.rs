@@ -109,5 +109,5 @@ fn shapes_the_run(line: &ScriptLine) -> bool {
 /// Whether the branch has captions and plays as their author wrote it.
 pub(super) fn is_narrated(branch: &Branch) -> bool {
     let lines = || branch.lines.iter();
-    lines().any(|line| line.item.what.caption().is_some()) && !lines().any(|line| line.is_manual)
+    lines().any(|line| line.item.what.shown_text().is_some()) && !lines().any(|line| line.is_manual)
 }

@@ -20,7 +20,7 @@ use super::history::any_timeline::StateView;
 use super::{BranchView, CaptionView, EventView, RunDifference, RunHistory, Session, View};
 
 /// Returns extra lines for the event with the given index.
-type Explainer = fn(&Session, usize, &EventView) -> Vec<String>;
+type Explainer<'a> = &'a dyn Fn(&Session, usize, &EventView) -> Vec<String>;
 
 impl Session {
     /// Returns the state at the cursor.
@@ -116,17 +116,17 @@ impl Session {
     /// Returns the transcript of all simulated events in the current branch, with expectation results and the final
     /// digest.
     pub fn transcript(&self) -> String {
-        self.transcript_with(usize::MAX, |_, _, _| Vec::new())
+        self.transcript_with(usize::MAX, &|_, _, _| Vec::new())
     }
 
     /// Like [`Session::transcript`], but limited to `max_events` events. `explain` receives each event with its index
     /// and returns extra lines to print.
-    pub fn transcript_with(&self, max_events: usize, explain: Explainer) -> String {
+    pub fn transcript_with(&self, max_events: usize, explain: Explainer<'_>) -> String {
         transcript::transcript_of(self, max_events, explain, true)
     }
 
     /// Like [`Session::transcript_with`], without the pings and heartbeats that change nothing.
-    pub fn transcript_without_pings(&self, max_events: usize, explain: Explainer) -> String {
+    pub fn transcript_without_pings(&self, max_events: usize, explain: Explainer<'_>) -> String {
         transcript::transcript_of(self, max_events, explain, false)
     }
 }

@@ -31,14 +31,14 @@ impl Branch {
     pub(in crate::session) fn narration(&self) -> Vec<NarratedText<'_>> {
         let questions = self.questions();
         let statements = || self.lines.iter().map(|line| &line.item.what);
-        let lines = statements().enumerate().filter(|(_, statement)| statement.caption().is_some());
+        let lines = statements().enumerate().filter(|(_, statement)| statement.shown_text().is_some());
         let texts = lines.zip(self.history().captions()).map(|((line, statement), (position, moment, words))| {
             let kind = match questions.binary_search_by_key(&line, |question| question.index) {
                 _ if statement.is_exercise() => TextKind::Exercise,
                 Ok(number) => TextKind::Question(number),
                 Err(_) => TextKind::Caption,
             };
-            let following = || statements().skip(line + 1).take_while(|statement| statement.caption().is_none());
+            let following = || statements().skip(line + 1).take_while(|statement| statement.shown_text().is_none());
             let prompted = following().find_map(|next| match (statement, next) {
                 (Statement::Prompt(_), Statement::Command(command)) => Some(command),
                 _ => None,

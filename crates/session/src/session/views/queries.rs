@@ -15,7 +15,6 @@ use std::rc::Rc;
 impl Session {
     /// Returns the outline of the current branch. It stays the same until the command list changes or the run passes
     /// its end.
-    #[doc(hidden)]
     pub fn outline(&self) -> Rc<Outline> {
         let branch = self.branch();
         let now = self.tree.frontier().tick;
@@ -26,7 +25,6 @@ impl Session {
     }
 
     /// A draft does not end at its last line, because its author needs to see what happens next.
-    #[doc(hidden)]
     pub fn set_draft(&mut self, is_draft: bool) {
         self.is_draft = is_draft;
         for branch in self.tree.branches() {
@@ -34,20 +32,17 @@ impl Session {
         }
     }
 
-    #[doc(hidden)]
     pub fn is_draft(&self) -> bool {
         self.is_draft
     }
 
     /// Returns the texts up to the frontier, in order.
-    #[doc(hidden)]
     pub fn narration(&self) -> Vec<NarratedText<'_>> {
         self.branch().narration()
     }
 
     /// Returns the ticks from the last activity or caption to the next, in this run or the comparison run. Returns
     /// `None` if neither is in sight.
-    #[doc(hidden)]
     pub fn lull(&self) -> Option<Range<u64>> {
         let runs = || std::iter::once(self).chain(self.comparison()).map(activity_around_cursor);
         Some(runs().map(|(last, _)| last).max()?..runs().filter_map(|(_, next)| next).min()?)
@@ -55,13 +50,12 @@ impl Session {
 
     /// Returns the tick of the caption at the cursor, if the cluster has moved on since. The last caption is the
     /// scenario's conclusion, so it passes only once a log has run on well beyond the command list.
-    #[doc(hidden)]
     pub fn passed_caption_tick(&self) -> Option<u64> {
         let (history, cursor) = (self.history(), self.cursor());
         let is_reached = |(position, moment, _): &&_| *position <= cursor.position && *moment <= cursor.moment;
         let (_, moment, _) = history.captions().iter().rfind(is_reached)?;
         let mut later_lines = self.branch().lines.iter().skip(cursor.state.next_entry());
-        let has_successor = later_lines.any(|line| line.item.what.caption().is_some());
+        let has_successor = later_lines.any(|line| line.item.what.shown_text().is_some());
         let settings = &self.scenario.settings;
         let is_history = settings.protocol.keeps_log()
             && self.is_past_last_line()
@@ -70,31 +64,26 @@ impl Session {
     }
 
     /// Returns the commands of the branch that come after the cursor.
-    #[doc(hidden)]
     pub fn commands_ahead(&self) -> Vec<&Command> {
         self.branch().commands().filter(|(index, _)| *index >= self.lines_done()).map(|(_, command)| command).collect()
     }
 
     /// Whether the cursor is past the scenario's last line in both this run and the comparison run.
-    #[doc(hidden)]
     pub fn is_past_last_line(&self) -> bool {
         let mut remaining = self.branch().lines.iter().skip(self.lines_done());
         remaining.all(|line| line.is_manual) && self.comparison().is_none_or(Session::is_past_last_line)
     }
 
-    #[doc(hidden)]
     pub fn branch_index(&self) -> usize {
         self.tree.current()
     }
 
     /// Whether the user has given a command in the current branch.
-    #[doc(hidden)]
     pub fn has_manual_commands(&self) -> bool {
         self.branch().lines.iter().any(|line| line.is_manual)
     }
 
     /// Whether the user has undone one of the scenario's own commands.
-    #[doc(hidden)]
     pub fn has_undone_written_command(&self) -> bool {
         self.tree.undone().any(|undone| {
             let command = Statement::Command(undone.clone());
@@ -104,13 +93,11 @@ impl Session {
     }
 
     /// Iterates over the scenario's own commands in the current branch.
-    #[doc(hidden)]
     pub fn written_commands(&self) -> impl Iterator<Item = &Command> {
         self.branch().commands().filter(|(index, _)| !self.branch().lines[*index].is_manual).map(|(_, command)| command)
     }
 
     /// Iterates over the values that the current branch requests.
-    #[doc(hidden)]
     pub fn branch_requests(&self) -> impl Iterator<Item = Value> {
         self.branch().commands().filter_map(|(_, command)| match command {
             Command::Propose { value, .. } => Some(value.clone()),
@@ -118,19 +105,16 @@ impl Session {
         })
     }
 
-    #[doc(hidden)]
     pub fn holds_here(&self, fact: &Expectation) -> bool {
         self.holds_at(fact, self.cursor().position)
     }
 
     /// Returns the number of evaluated expectations. Much cheaper than [`Session::expectations`].
-    #[doc(hidden)]
     pub fn verdict_count(&self) -> usize {
         self.branch().verdicts.len() + self.comparison().map_or(0, Session::verdict_count)
     }
 
     /// Whether an `expect` or `run until` line of either run has yet to be evaluated.
-    #[doc(hidden)]
     pub fn has_lines_to_judge(&self) -> bool {
         use Statement::{Caption, Command, Comment, Prompt, Run};
         let mut remaining = self.branch().lines.iter().skip(self.branch().timeline.frontier().next_entry());
@@ -139,13 +123,11 @@ impl Session {
     }
 
     /// Returns the `crash_after` with which the receiver of this message in flight crashes just before its first send.
-    #[doc(hidden)]
     pub fn writes_before_answer(&self, message: u32) -> Option<u16> {
         self.cursor().state.writes_before_answer(message)
     }
 
     /// Returns the reason for which the run has refused the user's code so far.
-    #[doc(hidden)]
     pub fn code_refusal(&self) -> Option<paxos_engine::node::ContractError> {
         let has_contract = Property::of(self.scenario.settings.protocol).contains(&Property::Contract);
         let properties = has_contract.then(|| self.view_at(usize::MAX).properties)?;

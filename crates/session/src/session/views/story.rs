@@ -25,7 +25,7 @@ fn written_branch(scenario: &Scenario) -> Branch {
 impl CaptionPlace {
     /// Returns `None` unless the run reaches the caption with this number within [`MAX_TASK_EVENTS`].
     pub fn of(scenario: &Scenario, number: usize) -> Option<Self> {
-        let mut numbered = scenario.body.iter().enumerate().filter(|(_, line)| line.what.is_numbered());
+        let mut numbered = scenario.body.iter().enumerate().filter(|(_, line)| line.what.as_caption().is_some());
         let (line, mut branch) = (numbered.nth(number.checked_sub(1)?)?.0, written_branch(scenario));
         branch.play_past(line, MAX_TASK_EVENTS);
         let (position, moment) = branch.reached_at(line)?;
@@ -50,14 +50,12 @@ impl Session {
     }
 
     /// Whether the current branch plays the scenario's body, without a change by the user.
-    #[doc(hidden)]
     pub fn is_on_written_branch(&self) -> bool {
         self.is_written(self.branch())
     }
 
     /// Shows a branch that plays the scenario's body, and adds one if the user has changed them all. Returns false if
     /// the run has no room for it.
-    #[doc(hidden)]
     pub fn show_written_branch(&mut self) -> bool {
         if self.is_on_written_branch() {
             return true;
@@ -75,13 +73,12 @@ impl Session {
     }
 
     /// Returns the number of the latest text in `view`, unless that text is a question or a task.
-    #[doc(hidden)]
     pub fn caption_number_in(&self, view: &View) -> Option<usize> {
-        let texts = self.branch().lines.iter().map(|line| &line.item.what).filter(|what| what.caption().is_some());
+        let texts = self.branch().lines.iter().map(|line| &line.item.what).filter(|what| what.shown_text().is_some());
         let reached = texts.zip(self.history().captions());
         let reached =
             reached.take_while(|(_, (position, moment, _))| *position <= view.position && *moment <= view.moment);
-        let numbered: Vec<_> = reached.map(|(what, _)| what.is_numbered()).collect();
+        let numbered: Vec<_> = reached.map(|(what, _)| what.as_caption().is_some()).collect();
         numbered.last()?.then(|| numbered.iter().filter(|is_numbered| **is_numbered).count())
     }
 }

@@ -14,7 +14,7 @@ use paxos_engine::specs::ProtocolName;
 use paxos_protocols::with_protocol;
 use std::fmt::Write;
 
-pub(super) fn transcript_of(run: &Session, max_events: usize, explain: Explainer, with_pings: bool) -> String {
+pub(super) fn transcript_of(run: &Session, max_events: usize, explain: Explainer<'_>, with_pings: bool) -> String {
     let history = run.history();
     let mut text = String::new();
     let mut captions = history.captions().iter().peekable();

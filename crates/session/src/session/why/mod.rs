@@ -82,13 +82,12 @@ impl Outline {
 
 impl Session {
     /// Returns the lines of the captions so far that say `why` where no chain exists.
-    #[doc(hidden)]
     pub fn unexplained_captions(&self) -> Vec<u32> {
         let history = self.history();
-        let texts = self.branch().lines.iter().map(|line| &line.item).filter(|item| item.what.caption().is_some());
+        let texts = self.branch().lines.iter().map(|line| &line.item).filter(|item| item.what.shown_text().is_some());
         let subjects: Vec<_> = (texts.zip(history.captions()))
             .filter_map(|(item, &(position, ..))| {
-                Some((item.line, Subject { position, node: item.what.caption_why()? }))
+                Some((item.line, Subject { position, node: item.what.as_caption()?.why?.node }))
             })
             .collect();
         let Some((_, last)) = subjects.last() else { return Vec::new() };

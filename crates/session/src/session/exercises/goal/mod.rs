@@ -73,7 +73,6 @@ pub struct GoalSolution {
 
 /// What a search looks for, and what it may use.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct GoalScope {
     pub goals: Vec<Expectation>,
     /// In an exercise, each request can be made repeatedly. Otherwise it can be made once.
@@ -230,8 +229,8 @@ impl GoalSearch {
             .body
             .retain(|line| !matches!(line.what, Statement::Answer(_) | Statement::Because(_) | Statement::Pick(_)));
         for line in &mut scenario.body {
-            if let Statement::Ask(_) = &line.what {
-                line.what = Statement::Caption(line.what.caption().unwrap_or_default().into_owned());
+            if let Statement::Ask(ask) = &line.what {
+                line.what = Statement::Caption(ask.text.clone().into());
             }
         }
         let expect = |goal| ScriptLine { at: None, what: Statement::Expect(goal), line: 0 };

@@ -34,9 +34,10 @@ fn named_value(goal: &Expectation) -> Option<&Value> {
         Expectation::Chosen(value)
         | Expectation::Learned(_, Some(value))
         | Expectation::Accepted(_, Some((_, value)))
+        | Expectation::VotedFor(_, value)
         | Expectation::Slot(_, SlotContent::Operation(value))
         | Expectation::Store(_, value) => Some(value),
-        Expectation::Beside(inner) => named_value(inner),
+        Expectation::Beside(inner) | Expectation::Quantified(_, inner) => named_value(inner),
         _ => None,
     }
 }

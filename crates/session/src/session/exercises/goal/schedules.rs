@@ -1,33 +1,33 @@
 //! Looks for a goal with the model checker, and converts the schedule to moves.
 
 use super::{GoalOptions, GoalScope, GoalSolution, GoalStrategy, GoalVerdict};
-use crate::scenario::{Assertion, Expectation, ScenarioProtocol, command_for_step};
+use crate::scenario::{Expectation, ScenarioProtocol, command_for_step};
 use crate::session::{Session, TimedMove};
 use paxos_engine::node::{Channel, NodeId};
 use paxos_engine::search::{Cluster, GoalCondition, GoalModel, Search, SearchVerdict, StateDetail};
-use paxos_engine::sim::{Command, CommandError, Simulation};
-use paxos_engine::world::{Action, Property, Step};
+use paxos_engine::sim::{Command, CommandError, Refusal, Simulation};
+use paxos_engine::world::{self, Action, Step};
 use paxos_protocols::with_protocol;
 
 /// Returns the node and the detail that a goal reads, or `None` if the goal needs more than the cluster's state.
 pub(super) fn reads(goal: &Expectation) -> Option<(Option<NodeId>, StateDetail)> {
-    use Assertion as A;
-    Some(match goal.assertion() {
-        A::Property(Property::LearnedChosen, _) => (None, StateDetail::Learning),
-        A::Chosen(_) | A::NothingChosen | A::Slot(..) | A::Property(..) | A::Rule(..) => (None, StateDetail::Lasting),
-        A::Learned(node, _) => (Some(*node), StateDetail::Learning),
-        A::Leads(node, _) | A::IsLeader(node) | A::Voters(node, _) => (Some(*node), StateDetail::Everything),
-        A::Promised(node, _)
-        | A::Term(node, _)
-        | A::LogTerms(node, _)
-        | A::Accepted(node, _)
-        | A::VotedFor(node, _)
-        | A::Up(node, _)
-        | A::Applied(node, _)
-        | A::Store(node, _)
-        | A::Answered(node, _)
-        | A::Exists(node, ..) => (Some(*node), StateDetail::Lasting),
-        A::Told(..) | A::ToldTimes(..) | A::Progress(_) | A::Beside(_) | A::Quantified(..) => return None,
+    use Expectation::*;
+    Some(match goal {
+        Property(world::Property::LearnedChosen, _) => (None, StateDetail::Learning),
+        Chosen(_) | NothingChosen | Slot(..) | Property(..) | Rule(..) => (None, StateDetail::Lasting),
+        Learned(node, _) => (Some(*node), StateDetail::Learning),
+        Leads(node, _) | IsLeader(node) | Voters(node, _) => (Some(*node), StateDetail::Everything),
+        Promised(node, _)
+        | Term(node, _)
+        | LogTerms(node, _)
+        | Accepted(node, _)
+        | VotedFor(node, _)
+        | Up(node, _)
+        | Applied(node, _)
+        | Store(node, _)
+        | Answered(node, _)
+        | Exists(node, ..) => (Some(*node), StateDetail::Lasting),
+        Told(..) | ToldTimes(..) | Progress(_) | Beside(_) | Quantified(..) => return None,
     })
 }
 
@@ -87,7 +87,8 @@ fn play<P: ScenarioProtocol>(run: &mut Session, steps: &[Step<P>]) -> Option<Vec
     let mut moves = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let command = command_for_step(simulation(run), step)?;
-        let heal = matches!(run.refusal(&command), Some(CommandError::LinkCut(..))).then_some(Command::HealAll);
+        let heal = matches!(run.refusal(&command), Some(Refusal::Command(CommandError::LinkCut(..))))
+            .then_some(Command::HealAll);
         let copy = match (&step.action, &command) {
             (Action::Deliver(envelope), Command::Deliver { message, .. }) => {
                 let uses = steps[index..].iter().filter(|later| later.action == step.action).count();

@@ -73,7 +73,7 @@ impl Viewable for ScriptNode {
                 let decided = view.chosen.iter().find(|it| it.voters.contains(&id));
                 Some(Expectation::Learned(id, decided.map(|it| it.vote.value.clone())))
             }
-            Expectation::Leads(id, _) => view.node(id)?.custom()?.leads.map(|_| Expectation::leader(id)),
+            Expectation::Leads(id, _) => view.node(id)?.custom()?.leads.map(|_| Expectation::IsLeader(id)),
             _ => None,
         }
     }
