@@ -81,14 +81,5 @@ pub fn value_warning(name: &str, text: &str) -> Option<String> {
 
 /// Reads a speed such as `0.5` or `2x`.
 pub fn speed(text: &str) -> Option<f64> {
-    decimal(text.trim_end_matches(['x', '×']).trim_start_matches('+')).filter(|speed| SPEEDS.contains(speed))
-}
-
-/// Reads a number without a sign. The standard library's parser would add 10 KB to every download.
-fn decimal(text: &str) -> Option<f64> {
-    let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
-    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let add = |sum: f64, digit: char| Some(sum * 10.0 + f64::from(digit.to_digit(10)?));
-    let number = whole.chars().chain(fraction.chars()).try_fold(0.0, add)?;
-    Some(number / 10_f64.powi((fraction.len() as i32).checked_sub(exponent.parse().ok()?)?))
+    text.trim_end_matches(['x', '×']).trim_start_matches('+').parse().ok().filter(|speed| SPEEDS.contains(speed))
 }
