@@ -7,6 +7,8 @@
   /** The build fills this in. A debug build has only the core and the runtime.
    * @type {Record<string, { file: string, bytes: number, bases: string[], styles: string[] }>} */
   const PARTS = JSON.parse("__PARTS__");
+  /** The core and every variant of `Part`, also in a debug build. */
+  const NAMES = "__PART_NAMES__".split(" ");
   /** A shorter wait shows nothing. */
   const SHORT_MILLISECONDS = 400;
   const RETRY_MILLISECONDS = 5000;
@@ -25,6 +27,11 @@
 
   /** The GIF's encoder never counts as missing, so that only `loadGif` fetches it. */
   const missing = new Set(Object.keys(PARTS).filter((name) => name !== "gif"));
+  /** A misspelt part must not count as loaded. @param {string} name */
+  function isMissing(name) {
+    if (!NAMES.includes(name)) throw new Error(`no part is called ${name}`);
+    return missing.has(name);
+  }
   const missingNames = () => [...missing].join(" ");
   const loadGif = async () => PARTS.gif && part("gif").catch(failWithCheck);
   /** The bytes of each part that have arrived. @type {Record<string, number>} */
@@ -170,7 +177,7 @@
 
   /** Loads parts that somebody waits for. Rejects only if no further attempt can help. @param {string[]} names */
   async function load(names) {
-    const wanted = names.filter((name) => missing.has(name));
+    const wanted = names.filter(isMissing);
     isDismissed = false;
     wanted.forEach((name) => counted.add(name));
     // The editor's pane reports a failure of its script by itself.
@@ -256,7 +263,7 @@
   }
 
   /** Loads a part that nobody waits for. @param {string} name */
-  const loadQuietly = (name) => missing.has(name) && part(name);
+  const loadQuietly = (name) => isMissing(name) && part(name);
 
   inBox("[name=hide]").addEventListener("click", () => (box.hidden = isDismissed = true));
   inBox("[name=reload]").addEventListener("click", () => location.reload());

@@ -114,7 +114,10 @@ fn list_parts(folder: &Path, parts: Vec<PartFile>, ending: &str) -> Result<()> {
         (name.to_owned(), json!({ "file": file, "bytes": bytes, "bases": bases, "styles": style_sheets }))
     });
     let list = serde_json::Value::Object(entries.collect()).to_string();
-    files::edit(&folder.join("www/loader.js"), |script| Ok(script.replace("JSON.parse(\"__PARTS__\")", &list)))
+    let names: Vec<_> = Part::ALL.iter().map(|part| part.name()).chain(["core"]).collect();
+    files::edit(&folder.join("www/loader.js"), |script| {
+        Ok(script.replace("JSON.parse(\"__PARTS__\")", &list).replace("__PART_NAMES__", &names.join(" ")))
+    })
 }
 
 /// Tells the first script which addresses have a poster, so that it asks for no other.
