@@ -1,0 +1,72 @@
+//! Compares the chains of the gallery and of the solved puzzles with their transcripts, so that every change shows.
+//!
+//! With `UPDATE_TRANSCRIPTS=1`, these tests rewrite the transcripts. Review the diff before committing.
+
+use super::played;
+use paxos_engine::specs::ProtocolName;
+use paxos_presentation::course::puzzles::PUZZLES;
+use paxos_presentation::explain::chain::ChainWriter;
+use paxos_presentation::i18n::Lang;
+use paxos_session::puzzles::PuzzleSearch;
+use paxos_session::scenario::{gallery_of, parse};
+use paxos_session::why::{Chain, Chains};
+use paxos_session::{Session, Slice};
+use std::path::Path;
+
+/// Long runs repeat themselves.
+const MAX_CHAINS_OF_A_RUN: usize = 12;
+
+pub fn told(session: &Session, chain: &Chain) -> String {
+    let writer = ChainWriter { protocol: session.scenario().settings.protocol, lang: Lang::En };
+    let mut text = writer.heading(&chain.outcome).question + "\n";
+    for link in &chain.links {
+        text += &format!("  {}\n", writer.sentence(&link.step));
+    }
+    if let Some(rule) = writer.rule(chain, &session.view()) {
+        text += &format!("  -> {}\n", rule.lesson);
+    }
+    text
+}
+
+fn compare(name: &str, text: &str) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/chains/transcripts/{name}.txt"));
+    if std::env::var_os("UPDATE_TRANSCRIPTS").is_some() {
+        return std::fs::write(path, text).expect("a writable file");
+    }
+    let recorded = std::fs::read_to_string(path).unwrap_or_default();
+    let difference = recorded.lines().zip(text.lines()).enumerate().find(|(_, (then, now))| then != now);
+    assert!(recorded == text, "{name}.txt differs at {difference:?}. If that is right, set UPDATE_TRANSCRIPTS=1.");
+}
+
+#[test]
+fn the_chains_of_the_gallery_are_as_recorded() {
+    for protocol in ProtocolName::ALL {
+        let mut text = String::new();
+        for entry in gallery_of(protocol) {
+            let session = played(entry.text);
+            let chains = Chains::new(session.history(), usize::MAX);
+            let outcomes = chains.outcomes();
+            text += &format!("=== {}\n", entry.name);
+            for outcome in &outcomes[outcomes.len().saturating_sub(MAX_CHAINS_OF_A_RUN)..] {
+                let moment = session.history().moments()[outcome.event];
+                text += &format!("{moment} {}", told(&session, &chains.chain(outcome)));
+            }
+        }
+        compare(protocol.word(), &text);
+    }
+}
+
+#[test]
+fn the_chains_of_the_solved_puzzles_are_as_recorded() {
+    let mut text = String::new();
+    for puzzle in PUZZLES {
+        let untouched = Session::new(parse(puzzle.text()).expect(puzzle.id));
+        let mut search = PuzzleSearch::new(&untouched).expect(puzzle.id);
+        search.advance(&mut Slice::endless());
+        let Some(solution) = search.solutions().first() else { continue };
+        let run = untouched.with_edits(&solution.moves).expect(puzzle.id);
+        let turn = run.puzzle_chain(&run.puzzle().expect(puzzle.id), &search).expect(puzzle.id);
+        text += &format!("=== {}: {solution}\n{}", puzzle.id, told(&run, &turn.chain));
+    }
+    compare("puzzles", &text);
+}
