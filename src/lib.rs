@@ -105,9 +105,9 @@
 //! 1. `hand.rs` returns `Request::AskWhy`, and `page/state/why.rs` asks `Chains` in `session/why` for the chain.
 //! 2. There, each protocol's file turns its reasons into shared facts, and says what each of them rests on. `cut.rs`
 //!    walks back along those rules, and keeps four steps.
-//! 3. `drawing/flow/chain.rs` lights them, and `page/screens/dock.rs` lists the sentences of `explain/chain.rs`.
-//!    `page/screens/outcome.rs` writes the headline, with the rule that `explain/chain_rule.rs` picks.
-//!    `crates/presentation/tests/chains.rs` checks each kind of step against random runs.
+//! 3. `drawing/flow/chain.rs` lights them, and `page/screens/dock.rs` lists the sentences of `explain/chain`.
+//!    `page/screens/outcome.rs` writes the headline, with the rule that `explain/chain/rule.rs` picks.
+//!    `crates/presentation/tests/chains` checks on random runs that each step is true, and that faults are causes.
 //!
 //! In a puzzle, `session/puzzles/rules.rs` admits the edit, and `page/screens/puzzle/coach.rs` judges the try. It runs
 //! `session/puzzles/search.rs` between frames, for the hints and to keep a failed try's chain from lighting a solution.

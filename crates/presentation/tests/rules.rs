@@ -44,9 +44,12 @@ fn a_lesson_ends_with_the_rules_of_the_cards_that_link_to_it() {
 
 #[test]
 fn a_puzzle_quotes_its_rules_in_both_languages() {
+    // One rule may begin with another.
+    let mut longest_first: Vec<_> = rules::ALL.iter().collect();
+    longest_first.sort_by_key(|rule| std::cmp::Reverse(rule.en.len()));
     for puzzle in PUZZLES {
         let mut rest = puzzle.text().to_owned();
-        for rule in rules::ALL {
+        for rule in &longest_first {
             let counts = Lang::ALL.map(|lang| rest.matches(rule.text(lang)).count());
             assert_eq!(counts[0], counts[1], "{}: {}", puzzle.id, rule.en);
             rest = rest.replace(rule.en, "");

@@ -38,7 +38,8 @@ pub fn use_authors_chain(controller: &RunController, page: &PageState, opening: 
     let controller = controller.clone();
     use_effect_with((subject, page.shown.clone()), move |(subject, _)| {
         let inquiry = controller.page().workbench.inquiry.clone();
-        if let Some(subject) = subject.filter(|_| inquiry.consequence().is_none() && inquiry.chain().is_none()) {
+        if let Some(subject) = subject.clone().filter(|_| inquiry.consequence().is_none() && inquiry.chain().is_none())
+        {
             controller.dispatch(WorkbenchAction::Why(WhyAction::Offer(Question::Authored(subject))));
         }
     });
@@ -153,7 +154,7 @@ impl DockPainter<'_> {
         html! {
             <>
                 <h2 class="visually-hidden">{title(inquiry, self.writer)}</h2>
-                <ol>{for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, link.step != chain.outcome && !inquiry.is_sealed))}</ol>
+                <ol>{for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, link.goes_deeper && !inquiry.is_sealed))}</ol>
             </>
         }
     }

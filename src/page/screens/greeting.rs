@@ -9,7 +9,7 @@ use crate::page::widgets::values::colored;
 use paxos_engine::sim::Command;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::flow::preview_sentence;
+use paxos_presentation::i18n::flow::headline_sentence;
 use paxos_presentation::i18n::naming::command_name;
 use paxos_presentation::i18n::navigation::GreetingWords;
 use paxos_presentation::i18n::verdict::VerdictWords;
@@ -77,6 +77,6 @@ fn Effect(EffectProps { previewer, moves, lines, shown, lang }: &EffectProps) ->
     let search = search.borrow();
     let Some((number, consequence)) = search.found().first() else { return Html::default() };
     let premise = fill(GreetingWords::of(*lang).decides, &[("number", number)]);
-    let sentence = preview_sentence(*lang, &premise, consequence, shown.view.protocol.keeps_log());
+    let sentence = headline_sentence(*lang, &premise, consequence, shown.view.protocol.keeps_log());
     html! { <>{" "}<em>{colored(&sentence, &shown.history.read(|history| history.value_colors()))}</em></> }
 }

@@ -15,10 +15,10 @@ use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::flow::{PreviewWords, preview_sentence};
+use paxos_presentation::i18n::flow::{PreviewWords, headline_sentence};
 use paxos_session::part::Part;
 use paxos_session::views::outline::Outline;
-use paxos_session::why::{Fact, Step};
+use paxos_session::why::Step;
 use paxos_session::{Session, Slice, part};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -49,7 +49,7 @@ pub(super) fn use_outcomes(outline: &Shared<Outline>, is_playing: bool) -> Optio
 pub(super) fn title(inquiry: &Inquiry, writer: ChainWriter) -> Option<String> {
     let premise = ChainLabels::of(writer.lang).after_edit;
     let answer =
-        inquiry.consequence().map(|it| preview_sentence(writer.lang, premise, it, writer.protocol.keeps_log()));
+        inquiry.consequence().map(|it| headline_sentence(writer.lang, premise, it, writer.protocol.keeps_log()));
     answer.or_else(|| Some(writer.heading(&inquiry.chain()?.outcome).question))
 }
 
@@ -121,18 +121,20 @@ struct LastOutcomeProps {
 fn LastOutcome(props: &LastOutcomeProps) -> Html {
     let LastOutcomeProps { controller, outline, position, lang, children, .. } = props;
     let outcomes = use_outcomes(outline, props.is_playing).unwrap_or_default();
-    // An answer without a value only confirms the commit before it.
-    let is_news = |step: &&Step| step.event < *position && !matches!(step.fact, Fact::Answered { answer: None, .. });
+    let is_news = |step: &&Step| step.first_event() < *position && step.fact.is_news();
     let Some(outcome) = outcomes.iter().rfind(is_news) else {
         return html! { <p class="commentary">{children.clone()}</p> };
     };
     let writer = ChainWriter { protocol: controller.shown().view.protocol, lang: *lang };
-    let sentence = fill(ChainLabels::of(*lang).outcome, &[("title", &writer.heading(outcome).title)]);
+    let heading = writer.heading(outcome);
+    let sentence = fill(ChainLabels::of(*lang).outcome, &[("title", &heading.title)]);
+    // The note belongs to the outcome, so it gives way as soon as something else happens.
+    let note = heading.note.filter(|_| outcome.event + 1 == *position);
     let colors = outline.history().map(|history| history.value_colors()).unwrap_or_default();
     html! {
         <p class="outcome">
             {colored(&sentence, &colors)}{why_button(controller, Question::About(outcome.clone()), *lang)}
-            <small class="commentary">{children.clone()}</small>
+            <small class="commentary">{note.map_or_else(|| children.clone(), Html::from)}</small>
         </p>
     }
 }

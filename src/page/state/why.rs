@@ -111,22 +111,23 @@ impl Inquiry {
             Question::At(event) => chains.step_at(*event),
             Question::Before(position) => chains.last_step_before(*position),
             Question::About(step) | Question::Again(step) => Some(step.clone()),
-            Question::Authored(subject) => chains.step_of(*subject),
+            Question::Authored(subject) => chains.step_of(subject),
             Question::Edit => None,
             Question::Failure => {
                 let mut outcomes = chains.outcomes().into_iter();
-                outcomes.find(|step| matches!(step.fact, Fact::Breaks { .. }) || step.fact.is_state())
+                outcomes.find(|step| matches!(step.fact, Fact::Breaks { .. }) || step.fact.is_ending())
             }
         };
         let Some(edit) = self.edit.as_ref().filter(|_| *question == Question::Edit) else {
-            return outline
-                .read_chains(slice, |chains| Some(Turn { chain: chains.chain(&find(chains)?), ghost: None }));
+            return outline.read_chains(slice, |chains| {
+                Some(with_depths(Turn { chain: chains.chain(&find(chains)?), ghost: None }, chains))
+            });
         };
         edit.old.read_chains(slice, |_| ())?;
         let change = &edit.consequence.change;
-        let explain = |new: &Chains<'_>, old: &Chains<'_>| match change.is_decisive() {
-            true => new.turn(old, change),
-            false => new.moved_outcome(old, change),
+        let explain = |new: &Chains<'_>, old: &Chains<'_>| {
+            let turn = if change.is_decisive() { new.turn(old, change) } else { new.moved_outcome(old, change) };
+            Some(with_depths(turn?, new))
         };
         outline.read_chains(slice, |new| edit.old.read_chains(&mut Slice::endless(), |old| explain(new, old))?)
     }
@@ -145,6 +146,11 @@ impl Inquiry {
         }
         self.chains.push(Shared::new(chain));
     }
+}
+
+fn with_depths(mut turn: Turn, chains: &Chains<'_>) -> Turn {
+    chains.find_depths(&mut turn.chain);
+    turn
 }
 
 impl AppState {

@@ -225,7 +225,7 @@ fn released_statement(statement: &open::Statement) -> Option<Statement> {
 
 fn released_caption(caption: &Caption) -> Bilingual {
     let mut ending = String::new();
-    if let Some(why) = caption.why {
+    if let Some(why) = &caption.why {
         ending.push(BEFORE_SUBJECT);
         ending.extend(why.node.map(|node| node.to_string()));
     }
@@ -250,7 +250,7 @@ fn open_caption(stored: &Bilingual) -> Caption {
         rest = before;
     }
     if let Some((_, subject)) = rest.split_once(BEFORE_SUBJECT) {
-        caption.why = Some(Why { node: stored_node(subject) });
+        caption.why = Some(Why { node: stored_node(subject), ..Why::default() });
     }
     if caption.name.is_some() || caption.why.is_some() || !caption.focus.is_empty() {
         caption.text = without_ending(stored);

@@ -31,7 +31,7 @@ const PATTERNS: [(&str, &str); 5] = [
         "protocol raft\nnodes 3",
         "expect {|ever |never }{n3|any server|no server} {log ''|log '1'|log '1 1 2'|voters n1|voters n1 n3|term 2}
         expect {|ever |never }{slot 1 chosen {'x=1'|no-op|nothing}|n1 applied 2|n1 store 'x=1'|c1 answered 1}
-        caption 'One.'{| why c1}{| focus c1 n2}",
+        caption {|end }'One.'{| why c1| why c1 told '1'| why waits| why committed 'x=1'}{| focus c1 n2}",
     ),
     (
         "protocol zookeeper\nnodes 3",
@@ -107,13 +107,15 @@ fn the_built_in_scenarios_cross_whole() {
     }
 }
 
-/// A boxed `beside` would be taken for `any server`. No parser builds one, so it stands in for a future expectation.
 #[test]
-fn what_the_released_form_would_change_crosses_as_text() {
-    let settings = parse("paxos 1\nprotocol raft\nbeside zab").expect("a scenario").settings;
-    let beside = |inner| open::Expectation::Beside(Box::new(inner));
-    let line = open::Statement::Expect(beside(beside(open::Expectation::NothingChosen)));
-    assert_eq!(Statement::from_open(&line, &settings), Statement::as_text(&line, &settings));
+fn a_line_that_the_released_form_would_change_crosses_as_text() {
+    let scenario = parse("paxos 1\ncaption end \"A\" why n2 leads").expect("a scenario");
+    assert!(matches!(scenario.body[0].what, Statement::Comment(_)));
+    assert_eq!(
+        (scenario.caption_number("end"), Vec::from_iter(scenario.caption_names())),
+        (Some(1), vec![Some("end")])
+    );
+    assert!(format(&scenario).ends_with("\ncaption end \"A\" why n2 leads\n"));
 }
 
 #[test]

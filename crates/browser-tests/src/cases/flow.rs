@@ -155,7 +155,7 @@ async fn a_cut_is_a_wall_whose_overwritten_entry_says_why(fixture: Fixture) -> R
         flow_of(&fixture, "protocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 80 isolate n1\nat 300 heal")
             .await?;
     stroke(&page, "mouse", &[label(&page, "deletes").await?]).await?;
-    page.says("Why is x=1 overwritten on n1?").await?;
+    page.says("Why must n1 discard x=1?").await?;
     page.find("link", "Lesson 3.4").await?;
     fixture.expect_no_errors(&page).await
 }

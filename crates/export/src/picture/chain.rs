@@ -24,7 +24,7 @@ impl Explanation {
     pub fn new(run: &Session, subject: Subject, lang: Lang) -> Option<Self> {
         part::panels(|| {
             let chains = Chains::new(run.history(), subject.position);
-            let chain = chains.chain(&chains.step_of(subject)?);
+            let chain = chains.chain(&chains.step_of(&subject)?);
             let writer = ChainWriter { protocol: run.scenario().settings.protocol, lang };
             let sentences = chain.links.iter().map(|link| writer.sentence(&link.step)).collect();
             let question = writer.heading(&chain.outcome).question;

@@ -11,7 +11,6 @@
 //! - `state` builds the table of a node's disk and memory.
 
 pub mod chain;
-pub mod chain_rule;
 pub mod code;
 pub mod event;
 mod faults;

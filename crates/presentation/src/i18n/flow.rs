@@ -161,6 +161,11 @@ pub fn fixity_sentence(lang: Lang, fixity: Fixity) -> String {
     }
 }
 
+/// Like [`preview_sentence`], without the last tick that was compared.
+pub fn headline_sentence(lang: Lang, premise: &str, consequence: &Consequence, keeps_log: bool) -> String {
+    preview_sentence(lang, premise, &Consequence { horizon: None, ..consequence.clone() }, keeps_log)
+}
+
 /// Says what follows from `premise`. Values are in quotation marks.
 pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, keeps_log: bool) -> String {
     let words = PreviewWords::of(lang);

@@ -66,6 +66,8 @@ rules! {
             | "只要编号不低于已作出的承诺，接受者就会投票，哪怕是另一个值。",
     }
     "split-in-half" {
+        MAJORITY: "Nothing is chosen or committed until a majority of the servers has stored it."
+            | "多数服务器存下之前，任何东西都不会被选定或提交。",
         COUNT_PROMISES: "A proposer needs promises for its current ballot from a majority of different servers."
             | "提案者需要多数派的承诺：每台服务器只算一次，而且必须针对当前的编号。",
     }
@@ -117,6 +119,8 @@ rules! {
             | "没有冲突的追加请求不会删除任何条目，迟到的也一样。",
     }
     "who-may-lead" {
+        COMMITS_ENTRY: "A leader commits an entry of its own term once a majority has stored it in that term."
+            | "领导者本任期的条目，由多数派在本任期保存之后就可以提交。",
         KEEPS_COMMITTED: "The leader of a term has every entry that earlier terms committed, but may lack the others."
             | "一个任期的领导者拥有此前各任期提交的所有条目，其他条目则可能没有。",
     }
@@ -145,6 +149,10 @@ rules! {
     "old-leader-returns" {
         TRUNCATES: "A returning server discards the writes that the new leader lacks. They were never committed."
             | "重新加入的服务器会丢弃新领导者没有的写入。这些写入从未提交过。",
+    }
+    "who-is-alive" {
+        EPHEMERAL: "If the leader hears nothing from a client for its session timeout, it ends the session and deletes its ephemeral znodes."
+            | "领导者在会话超时之内一直没有某个客户端的消息，就结束它的会话，并删除它的临时 znode。",
     }
     "read-after-write" {
         LOCAL_READ: "One ZooKeeper server answers a read alone, so the answer can be old."

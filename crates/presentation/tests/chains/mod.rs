@@ -2,10 +2,14 @@
 //!
 //! `witness` checks that a step is true, and `causes` that an outcome rests on it. `transcripts` shows every change.
 
+mod cases;
+mod causes;
 mod transcripts;
+mod trial;
 mod witness;
 
 use crate::common::long::usual_or_long;
+use paxos_engine::sim::Moment;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
@@ -115,17 +119,23 @@ fn check_random_run(config: &ChaosConfig, seed: u64, name: &str) -> BTreeSet<Str
 fn every_step_from_a_drop_to_its_new_outcome_is_true() {
     let failover = "protocol raft\nlatency 6..9\nat 0 fire n1\nat 50 propose c1 \"x=1\"\nat 68 crash n1\nrun to 500";
     let duel = "latency 6..9\nseed 5\nat 0 propose n1 \"blue\"\nat 17 propose n3 \"green\"\nrun";
-    for text in [duel, failover] {
+    let write = "latency 10\nat 250 propose c1";
+    let zab = format!("protocol zab\n{write} \"x=1\"\nat 250 crash n2\nrun to 700");
+    let zookeeper = format!("protocol zookeeper\n{write} \"create /a\"\nrun to 700");
+    for text in [duel, failover, &zab, &zookeeper] {
         let old = played(&format!("paxos 1\n{text}"));
         let previewer = old.previewer().expect("a previewer");
-        let mut turns = 0;
-        for edit in (0..old.history().message_count().min(20) as u32).map(Edit::Drop) {
+        let (history, mut turns) = (old.history(), 0);
+        let first = history.messages().position(|it| it.sent.tick >= 250 && text.contains(write)).unwrap_or(0);
+        let count = history.message_count();
+        for edit in (first..count.min(first + 20)).map(|id| Edit::Drop(id as u32)) {
             let Some(consequence) = previewer.preview(&edit).filter(|it| it.is_caused()) else { continue };
             let mut new = old.clone();
             new.edit(&edit).expect("an edit");
             new.play_out();
             let [before, after] = [&old, &new].map(|run| Chains::new(run.history(), usize::MAX));
-            let Some(turn) = after.turn(&before, &consequence.change) else { continue };
+            let turn = after.turn(&before, &consequence.change).expect("a chain");
+            assert!(turn.chain.links.len() > 1, "{edit:?} leads nowhere in {text}: {turn:#?}");
             let is_drop = |link: &Link| matches!(link.step.fact, Fact::Mishap { id, .. } if Edit::Drop(id) == edit);
             assert!(turn.chain.links.iter().any(is_drop), "{edit:?}: {turn:#?}");
             turn.chain.links.iter().for_each(|link| check_step(&new, &link.step, text));
@@ -191,4 +201,41 @@ fn a_free_proposal_rests_on_the_vote_that_it_missed() {
             "n1 and n3 vote for “green” in 2.n3, so it is chosen.",
         ]
     );
+}
+
+#[test]
+fn a_step_is_offered_again_only_if_its_chain_adds_something() {
+    let session =
+        played("paxos 1\nprotocol raft\nat 0 fire n1\nat 50 propose c1 \"x=1\"\nat 200 propose c1 \"x?\"\nrun 200");
+    let chains = Chains::new(session.history(), usize::MAX);
+    let mut chain = chains.chain(chains.outcomes().last().expect("an answer"));
+    chains.find_depths(&mut chain);
+    let offers: Vec<_> = chain.links.iter().map(|link| (link.goes_deeper, &link.step.fact)).collect();
+    assert!(
+        matches!(offers[..], [(true, Fact::TakesEffect(_)), (false, Fact::Asks(_)), (true, _), (false, _)]),
+        "{offers:?}"
+    );
+}
+
+#[test]
+fn an_author_can_name_the_outcome() {
+    let run = "paxos 1\nprotocol raft\nlatency 10\nat 0 fire n1\nat 50 propose c1 \"x=1\"\nat 150 propose c1 \"x=2\"
+        at 250 crash n2\ncrash n3\npropose c1 \"x=3\"\nat 400 caption \"A\" why";
+    for (words, title) in [
+        ("leads", Some("n1 wins term 1")),
+        ("committed \"x=1\"", Some("“x=1” is committed")),
+        ("chosen", Some("“x=2” is committed")),
+        ("c1 told", Some("c1’s write “x=2” is done")),
+        ("c1 waits", Some("c1 is still waiting: “x=3” has 1 copy and needs 2")),
+        ("n2 leads", None),
+        ("broken", None),
+    ] {
+        let mut session = played(&format!("{run} {words}"));
+        session.seek(Moment::after_tick(400));
+        let subject = session.caption_subject(&session.view()).expect(words);
+        let step = Chains::new(session.history(), subject.position).step_of(&subject);
+        let writer = ChainWriter { protocol: ProtocolName::Raft, lang: Lang::En };
+        assert_eq!(step.map(|step| writer.heading(&step).title).as_deref(), title, "{words}");
+        assert_eq!(session.unexplained_captions().is_empty(), title.is_some(), "{words}");
+    }
 }

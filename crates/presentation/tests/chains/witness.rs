@@ -1,12 +1,14 @@
 //! Checks that a step is true. It reads the run again, and shares no code with the chains.
 
 use paxos_engine::node::{Ballot, Kind, NodeId, Value, Vote};
+use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::log::LogEntry;
 use paxos_protocols::synod::Reason;
-use paxos_session::why::{Fact, Mishap, Objection, Step};
+use paxos_protocols::zab::LeaderPhase;
+use paxos_session::why::{Abdication, Fact, Mishap, Objection, Shortage, Step, Unit};
 use paxos_session::{
-    CellView, EntryView, EventKind, EventView, ReasonView, RoleView, Session, TraceView, View, WrittenView,
+    CellView, EntryView, EventKind, EventView, NodeView, ReasonView, RoleView, Session, TraceView, View, WrittenView,
 };
 use std::rc::Rc;
 
@@ -44,6 +46,16 @@ impl Witness<'_> {
         self.session.history().messages().filter(move |it| it.name.to == node && has_arrived(it))
     }
 
+    /// Whether a message that was behind this one on its connection still arrives.
+    fn is_followed(&self, id: u32, lost: &TraceView) -> bool {
+        let later = self.session.history().messages().skip(id as usize + 1);
+        later.take_while(|it| it.sent_by < self.step.event).any(|it| {
+            (it.name.from, it.name.to) == (lost.name.from, lost.name.to)
+                && it.name.label.kind.is_on_connection(self.session.scenario().settings.protocol)
+                && it.end.as_ref().is_some_and(|end| end.lost.is_none())
+        })
+    }
+
     fn promises(&self, ballot: Ballot) -> Vec<Rc<TraceView>> {
         let is_promise = |it: &Rc<TraceView>| it.name.label.kind == Kind::Promise && it.name.label.ballot == ballot;
         // After a wipe, a proposer may use a ballot a second time.
@@ -79,9 +91,18 @@ impl Witness<'_> {
         let what = &self.event.what;
         match &self.step.fact {
             Fact::Crashes => self.is_own() && self.after().node(node).is_some_and(|it| !it.up),
+            Fact::CrashesToo(others) => {
+                self.is_own() && others.iter().chain([&node]).all(|it| !self.after().nodes[it.index()].up)
+            }
+            Fact::LinkTakes(link, latency) => {
+                *what == EventKind::Set(Command::SetLatency { link: Some(*link), latency: *latency })
+            }
+            Fact::DiskTakes(ticks) => *what == EventKind::Set(Command::SetDisk { node: Some(node), ticks: *ticks }),
             Fact::Restarts => self.is_own() && *what == EventKind::Restarted,
             Fact::Wiped => self.is_own() && *what == EventKind::Wiped,
             Fact::Paused => self.is_own() && matches!(what, EventKind::Paused(_)),
+            Fact::Wakes => self.is_own() && *what == EventKind::Woke,
+            Fact::Healed(links) => links.iter().all(|link| !self.after().cuts.contains(link)),
             Fact::Cut { links, .. } => links.iter().all(|link| self.after().cuts.contains(link)),
             Fact::Severed(peer) => *what == EventKind::Broken(node, *peer),
             Fact::Forged(_) => matches!(what, EventKind::Altered(_)),
@@ -92,13 +113,19 @@ impl Witness<'_> {
             Fact::Forgets { promise, .. } => {
                 self.comes_up() && self.after().nodes[node.index()].disk_promised < *promise
             }
-            Fact::Mishap { id, message, mishap, missed } => {
+            Fact::Mishap { id, message, mishap, missed, breaks_connection } => {
                 let trace = self.session.history().message(*id).expect("a message");
                 trace.name == *message
+                    && !(*breaks_connection && self.is_followed(*id, &trace))
                     && self.befalls(&trace, *mishap)
                     && missed.iter().all(|it| self.lacks(node, &it.value))
             }
             Fact::Begins { ballot, .. } => self.has_answered_or_sent(Kind::Prepare, *ballot),
+            Fact::Promises { ballot, reports: Some(vote) } if self.after().log.is_some() => {
+                self.has_voted(node, |it| it == vote)
+                    && (ballot.node == node
+                        || self.sends(|it| it.name.label.ballot == *ballot && it.content.votes > Some(0)))
+            }
             Fact::Promises { ballot, reports } => {
                 ballot.node == node
                     || self.sends(|it| it.name.label.ballot == *ballot && it.content.reported == *reports)
@@ -114,6 +141,19 @@ impl Witness<'_> {
                 let mut reports = self.promises(*ballot).into_iter().filter_map(|it| it.content.reported.clone());
                 self.proposes(&reported.value) && reports.all(|it| it.ballot <= reported.ballot)
             }
+            Fact::Misproposes { vote, reporter, reported } => {
+                self.proposes(&vote.value)
+                    && vote.value != *reported
+                    && self.has_voted(*reporter, |it| it.value == *reported)
+            }
+            Fact::NotChosen(value) if self.after().log.is_some() => {
+                let decisions = self.session.history().decisions();
+                decisions.iter().all(|(event, decided)| *event > self.step.event || *decided != value)
+            }
+            Fact::NotChosen(value) => {
+                let chosen = self.after().chosen;
+                !chosen.is_empty() && chosen.iter().all(|it| it.vote.value != *value)
+            }
             Fact::Votes(vote) => self.is_own() && self.has_voted(node, |it| it == vote),
             Fact::Unheard { value, ballot } => {
                 self.has_voted(node, |it| it.value == *value)
@@ -126,7 +166,10 @@ impl Witness<'_> {
             Fact::Chosen { vote, voters, .. } => {
                 self.after().chosen.iter().any(|it| it.vote == *vote && it.voters == *voters)
             }
-            Fact::Undecided => self.after().chosen.is_empty(),
+            Fact::Undecided(lack) => {
+                self.after().chosen.is_empty()
+                    && lack.iter().all(|(ballot, shortage)| self.ballot_lacks(*ballot, *shortage))
+            }
             Fact::Unknown(_) => self.session.history().events().all(|event| event.decided.is_empty()),
             _ => self.is_true_of_a_log(),
         }
@@ -140,7 +183,16 @@ impl Witness<'_> {
         match &self.step.fact {
             Fact::Campaigns { ballot, has_timed_out } => {
                 let is_timeout = matches!(self.event.what, EventKind::Fired(_)) && !self.event.commanded;
-                self.sends(|it| it.name.label.ballot == *ballot) && is_timeout == *has_timed_out
+                // After a pre-vote, it is the last vote that starts the election.
+                let has_polled = matches!(self.event.what, EventKind::Delivered(_));
+                self.sends(|it| it.name.label.ballot == *ballot) && (is_timeout == *has_timed_out || has_polled)
+            }
+            Fact::Polls { .. } => self.sends(|it| it.name.label.kind == Kind::PreVote),
+            Fact::Loses(ballot) => !self.is_own() && self.after().node(node).and_then(led_by) != Some(*ballot),
+            Fact::StepsDown(why) => {
+                let role = |view: View| view.node(node).and_then(led_by);
+                let is_outranked = |own: Ballot| !matches!(why, Abdication::Outranked(round) if *round < own.round);
+                role(self.before()).is_some_and(is_outranked) && role(self.after()).is_none()
             }
             Fact::Grants(ballot) => self.has_answered_or_sent(Kind::Vote, *ballot),
             Fact::Denies { ballot, objection } => {
@@ -167,9 +219,18 @@ impl Witness<'_> {
             Fact::Appends(entry) | Fact::Stores(entry) => {
                 self.is_own() && self.may_hold(&self.after(), node, &entry.value)
             }
-            Fact::Discards(entry) => {
+            Fact::Discards { entry, .. } => {
                 self.may_hold(&self.before(), node, &entry.value) && !self.event.written.is_empty()
             }
+            Fact::Stranded(value) => {
+                self.is_own()
+                    && self
+                        .after()
+                        .nodes
+                        .iter()
+                        .all(|it| it.id == node || it.id.is_client() || self.lacks(it.id, value))
+            }
+            Fact::Applies { slot, value } => self.is_own() && self.event.decided.contains(&(*slot, value.clone())),
             Fact::CannotCommit(entry) => {
                 self.after().nodes[node.index()].server.as_ref().is_some_and(|it| it.term() > entry.round)
             }
@@ -180,7 +241,7 @@ impl Witness<'_> {
             Fact::Inherits(value) => {
                 self.may_hold(&self.after(), node, value) || self.sends(|it| it.content.value.as_ref() == Some(value))
             }
-            Fact::Committed { slot, value, holders } => {
+            Fact::Committed { slot, value, holders, .. } => {
                 let after = self.after();
                 self.event.newly_chosen.iter().any(|it| it.0 == *slot && it.1.value == *value)
                     && holders.iter().all(|holder| self.may_hold(&after, *holder, value))
@@ -202,11 +263,64 @@ impl Witness<'_> {
             Fact::MissesExpiry => {
                 history.times_told(node, &Value::new("Expired").expect("a value"), self.step.event) == 0
             }
-            Fact::Looks { .. } | Fact::IsNamed | Fact::Disconnected(_) | Fact::Expires(_) => {
+            Fact::TakesEffect(value) => self.event.newly_chosen.iter().any(|it| it.1.value == *value),
+            Fact::Follows { value, earlier, .. } => {
+                let key = |entry: &Value| entry.as_str().split(['=', '?']).next().map(str::to_owned);
+                self.event.newly_chosen.iter().any(|it| it.1.value == *value) && key(value) == key(earlier)
+            }
+            Fact::Precedes { value, .. } | Fact::Unconfirmed(value) => {
+                self.is_own() && format!("{:?}", self.event.reasons).contains(value.as_str())
+            }
+            Fact::Notified { kind, path, .. } => {
+                let text = Value::new_unchecked(&format!("{kind} {path}"));
+                history.times_told(node, &text, self.step.event + 1) > history.times_told(node, &text, self.step.event)
+            }
+            Fact::NoQuorum { shortage, .. } => self.largest_group() == shortage.have && shortage.have < shortage.need,
+            Fact::Waits { call, shortage, .. } => self.waits(call.number, *shortage),
+            Fact::Looks { .. } | Fact::IsNamed | Fact::Disconnected(_) | Fact::TurnedAway(_) | Fact::Expires { .. } => {
+                self.is_own() && self.gives_its_reason()
+            }
+            Fact::Rejects { .. } | Fact::Watches { .. } | Fact::RestoresWatch(_) | Fact::HearsOfExpiry => {
                 self.is_own() && self.gives_its_reason()
             }
             other => panic!("{other:?} is only for looking up, and belongs in no chain"),
         }
+    }
+
+    fn ballot_lacks(&self, ballot: Ballot, Shortage { unit, have, need }: Shortage) -> bool {
+        let promises = self.promises(ballot);
+        let supports = |server: &NodeId| match unit {
+            Unit::Votes => self.has_voted(*server, |it| it.ballot == ballot),
+            _ => *server == ballot.node || promises.iter().any(|it| it.name.from == *server),
+        };
+        // A proposer that crashes may not get to its own promise.
+        let count = NodeId::all(self.after().node_count).filter(supports).count();
+        have < need && (count == have || unit == Unit::Promises && count == have + 1)
+    }
+
+    fn largest_group(&self) -> usize {
+        let view = self.after();
+        let is_running = |id: &NodeId| view.node(*id).is_some_and(|it| it.up && it.paused_until.is_none());
+        let running: Vec<NodeId> = NodeId::all(view.voter_count).filter(is_running).collect();
+        let is_linked = |one, other| !view.cuts.contains(&(one, other)) && !view.cuts.contains(&(other, one));
+        running.iter().map(|one| running.iter().filter(|other| is_linked(*one, **other)).count()).max().unwrap_or(0)
+    }
+
+    fn waits(&self, number: u32, shortage: Option<Shortage>) -> bool {
+        let (view, client) = (self.after(), self.step.node);
+        let state = view.node(client).and_then(|it| it.client.as_ref());
+        let is_open = state
+            .is_some_and(|it| it.waits_for.is_some() || it.program.as_ref().is_some_and(|it| !it.waiting.is_empty()));
+        let is_own = |cell: &CellView| matches!(cell, CellView::Vote { entry: EntryView::Command { client: own, sequence, .. }, .. } if (*own, *sequence) == (client, number));
+        let copies = NodeId::all(view.voter_count).filter(|server| cells(&view, *server).any(is_own)).count();
+        let decisions = self.session.history().decisions();
+        let is_committed = decisions.iter().any(|(_, value)| value.command_number() == Some((client, number)));
+        is_open
+            && match shortage {
+                Some(Shortage { unit: Unit::Copies, have, need }) => have == copies && have < need,
+                Some(Shortage { have, need, .. }) => have < need && have <= self.largest_group(),
+                None => is_committed,
+            }
     }
 
     fn is_supported(&self, voter: NodeId, ballot: Ballot) -> bool {
@@ -226,7 +340,11 @@ impl Witness<'_> {
         let name = match self.step.fact {
             Fact::Looks { .. } => "Looks",
             Fact::IsNamed => "Leads",
-            Fact::Disconnected(_) => "LosesConnection",
+            Fact::Disconnected(_) | Fact::TurnedAway(_) => "LosesConnection",
+            Fact::Rejects { .. } => "error: Some",
+            Fact::Watches { .. } => "Reads",
+            Fact::RestoresWatch(_) => "WatchesAgain",
+            Fact::HearsOfExpiry => "IsOver",
             _ => "Expires",
         };
         format!("{:?}", self.event.reasons).contains(name)
@@ -273,6 +391,14 @@ impl Witness<'_> {
     fn may_hold(&self, view: &View, node: NodeId, value: &Value) -> bool {
         let is_hidden = view.log.as_ref().is_none_or(|log| log.from > 0) || self.event.crashed_after.is_some();
         is_hidden || cells(view, node).any(|cell| *cell == CellView::Snapshot || is_of(cell, value))
+    }
+}
+
+fn led_by(node: &NodeView) -> Option<Ballot> {
+    match node.server.as_ref()?.role.as_ref()? {
+        RoleView::Leader(ballot, _) => Some(*ballot),
+        RoleView::Leading(leading) => leading.ballot.filter(|_| leading.stage == LeaderPhase::Broadcast),
+        _ => None,
     }
 }
 

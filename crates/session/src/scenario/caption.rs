@@ -4,7 +4,7 @@ use super::cursor::{ColumnError, ParseResult, TokenCursor, shortened};
 use super::error::{ExpectedInput, Problem, ScenarioError, TextRole};
 use super::limits::{MAX_CAPTION_CHARS, MAX_CAPTION_NAME_CHARS};
 use super::{Bilingual, ExtendedProblem, Scenario, Statement};
-use paxos_engine::node::{NodeId, Roster};
+use paxos_engine::node::{NodeId, Roster, Value};
 
 pub(super) const FOCUS: &str = "focus";
 pub(super) const WHY: &str = "why";
@@ -20,11 +20,54 @@ pub struct Caption {
     pub focus: Vec<NodeId>,
 }
 
-/// The chain that a caption opens.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// The chain that a caption opens. A bare `why` means the last outcome.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Why {
-    /// The node whose last step the chain explains. Without one, it explains the last outcome.
+    /// The node that the outcome is about. Without an `outcome`, the chain explains this node's last step.
     pub node: Option<NodeId>,
+    pub outcome: Option<OutcomeKind>,
+    /// The value, the request, the answer or the path that the outcome is about.
+    pub text: Option<Value>,
+}
+
+/// A kind of outcome that an author can name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum OutcomeKind {
+    Chosen,
+    Told,
+    Leads,
+    Loses,
+    Resigns,
+    Discards,
+    Waits,
+    Expires,
+    Notified,
+    Broken,
+}
+
+impl OutcomeKind {
+    /// The first word of each kind is the canonical one.
+    const WORDS: [(&str, Self); 11] = [
+        ("chosen", Self::Chosen),
+        ("committed", Self::Chosen),
+        ("told", Self::Told),
+        ("leads", Self::Leads),
+        ("loses", Self::Loses),
+        ("resigns", Self::Resigns),
+        ("discards", Self::Discards),
+        ("waits", Self::Waits),
+        ("expires", Self::Expires),
+        ("notified", Self::Notified),
+        ("broken", Self::Broken),
+    ];
+
+    pub fn word(self) -> &'static str {
+        Self::WORDS.into_iter().find(|(_, kind)| *kind == self).expect("each kind has a word").0
+    }
+
+    fn accept(rest: &mut TokenCursor<'_>) -> Option<Self> {
+        Self::WORDS.into_iter().find(|(word, _)| rest.accept(word)).map(|(_, kind)| kind)
+    }
 }
 
 impl From<Bilingual> for Caption {
@@ -92,9 +135,7 @@ pub(super) fn read(rest: &mut TokenCursor<'_>, roster: Roster) -> ParseResult<Ca
     let text = rest.leading_bilingual(TextRole::Caption, MAX_CAPTION_CHARS)?;
     let mut caption = Caption { text, name, ..Caption::default() };
     if rest.accept(WHY) {
-        let has_node = !rest.is_at_end() && !rest.clone().accept(FOCUS);
-        let node = if has_node { Some(rest.node(roster)?) } else { None };
-        caption.why = Some(Why { node });
+        caption.why = Some(read_why(rest, roster)?);
     }
     if rest.accept(FOCUS) {
         while caption.focus.is_empty() || !rest.is_at_end() {
@@ -106,6 +147,19 @@ pub(super) fn read(rest: &mut TokenCursor<'_>, roster: Roster) -> ParseResult<Ca
     let passed = if caption.why.is_some() { 2 } else { usize::from(caption.text.zh.is_some()) };
     rest.end(&ENDINGS[passed..])?;
     Ok(caption)
+}
+
+/// Parses the rest of `why n1 told "1"`, each part of which is optional.
+fn read_why(rest: &mut TokenCursor<'_>, roster: Roster) -> ParseResult<Why> {
+    let mut why = Why { outcome: OutcomeKind::accept(rest), ..Why::default() };
+    if why.outcome.is_none() && !rest.is_at_end() && !rest.clone().accept(FOCUS) {
+        why.node = Some(rest.node(roster)?);
+        why.outcome = OutcomeKind::accept(rest);
+    }
+    if why.outcome.is_some() && rest.clone().text(&[]).is_ok() {
+        why.text = Some(Value::new_unchecked(&rest.text(&[])?.0));
+    }
+    Ok(why)
 }
 
 fn read_name<'a>(rest: &mut TokenCursor<'a>) -> ParseResult<Option<&'a str>> {

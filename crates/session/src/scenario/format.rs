@@ -81,9 +81,11 @@ fn format_caption(keyword: &str, caption: &Caption) -> String {
     let mut words = vec![keyword.to_owned()];
     words.extend(caption.name.clone());
     words.push(bilingual(&caption.text));
-    if let Some(why) = caption.why {
+    if let Some(why) = &caption.why {
         words.push(WHY.to_owned());
         words.extend(why.node.map(|node| node.to_string()));
+        words.extend(why.outcome.map(|kind| kind.word().to_owned()));
+        words.extend(why.text.as_ref().map(|text| quoted(text.as_str())));
     }
     if !caption.focus.is_empty() {
         words.push(format!("{FOCUS} {}", nodes(&caption.focus)));

@@ -56,7 +56,7 @@ pub use ask::QuestionLines;
 pub use ask::{Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem};
 pub use ast::*;
 pub use budget::{EditBudget, EditKind};
-pub use caption::{Caption, Why};
+pub use caption::{Caption, OutcomeKind, Why};
 pub use checked::{Checked, CheckedOutcome, CheckedQuestion, Limit};
 pub use code::with_code;
 pub use code::{CodeSection, code_section};

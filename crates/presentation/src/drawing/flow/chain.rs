@@ -49,7 +49,14 @@ impl Layout {
             }
             let is_label = |kind| matches!(kind, TagKind::Pin(_) | TagKind::Flag(_));
             self.tags.iter().filter(|tag| tag.step == place && is_label(tag.kind)).for_each(|tag| overlay.tag(tag));
-            if matches!(step.fact, Fact::Chosen { .. } | Fact::Committed { .. } | Fact::Breaks { .. }) {
+            if matches!(
+                step.fact,
+                Fact::Chosen { .. }
+                    | Fact::Committed { .. }
+                    | Fact::Breaks { .. }
+                    | Fact::TakesEffect(_)
+                    | Fact::Follows { .. }
+            ) {
                 overlay.outcomes_at(place);
             }
         }

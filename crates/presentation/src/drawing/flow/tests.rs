@@ -223,7 +223,7 @@ fn answers_and_overwritten_entries_can_be_clicked() {
     let layout = layout(&chart(&session, Lang::En), SIZES[0]);
     let chains = Chains::new(session.history(), usize::MAX);
     let outcomes = chains.outcomes();
-    let is_wanted = |fact: &Fact| matches!(fact, Fact::Discards(_) | Fact::Answered { .. });
+    let is_wanted = |fact: &Fact| matches!(fact, Fact::Discards { .. } | Fact::Answered { .. });
     assert!(outcomes.iter().any(|outcome| is_wanted(&outcome.fact)));
     for outcome in outcomes.iter().filter(|outcome| is_wanted(&outcome.fact)) {
         let at = layout.anchor(&Target::Outcome(outcome.event)).expect("a mark");

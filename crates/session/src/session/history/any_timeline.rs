@@ -14,7 +14,7 @@ use crate::session::{
     ChosenView, EventView, LogView, MessageView, NetworkView, NodeView, PropertyView, QuorumView, TraceHold, TraceView,
 };
 use crate::with_running;
-use paxos_engine::node::{Canonical, NodeId, Projection, Slot, Value};
+use paxos_engine::node::{Canonical, NodeId, Projection, Quorums, Slot, Value};
 use paxos_engine::sim::{
     Command, CommandError, DrawLog, Event, KEYFRAME_EVENTS, LossCause, Moment, Reached, ReplayedStep, ScriptEntry,
     SimEventKind, Simulation, Site, Timeline, block_before,
@@ -116,6 +116,7 @@ pub(crate) trait AnyState {
     fn progress(&self, node: NodeId) -> Option<u64>;
     fn commands_accepted(&self, client: NodeId) -> Option<u32>;
     fn ledger(&self) -> &Ledger;
+    fn quorums(&self) -> Quorums;
     /// Builds the view, with its messages sampled down to about `max_messages`.
     fn view(&self, max_messages: usize) -> StateView;
     /// Returns the slot in which some server has applied `command`.
@@ -480,6 +481,10 @@ impl<P: Viewable> AnyState for Simulation<P> {
 
     fn is_on_disk(&self, server: NodeId, slot: Slot, command: &Value) -> bool {
         self.world().host(server).is_some_and(|host| P::Lost::is_on_disk(&host.disk, slot, command))
+    }
+
+    fn quorums(&self) -> Quorums {
+        P::quorums(self.world().config())
     }
 
     fn ledger(&self) -> &Ledger {

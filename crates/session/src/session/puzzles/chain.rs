@@ -3,7 +3,7 @@
 use super::{PuzzleSearch, PuzzleView};
 use crate::scenario::Expectation;
 use crate::session::edits::RunSummary;
-use crate::session::why::{Chains, Fact, Mishap, Step, Turn};
+use crate::session::why::{Chains, Fact, Step, Turn};
 use crate::session::{GoalView, Session, Slice};
 use paxos_engine::sim::MessageName;
 
@@ -16,7 +16,9 @@ impl Session {
         let outline = self.outline();
         let goal = puzzle.missed_goal().cloned().or_else(|| self.won_goal())?;
         let mut turn = outline.read_chains(&mut Slice::endless(), |chains| {
-            Some(self.explain(&outcome_for(&goal.expectation, chains, puzzle.start)?, puzzle, chains))
+            let mut turn = self.explain(&outcome_for(&goal.expectation, chains, puzzle.start)?, puzzle, chains);
+            chains.find_depths(&mut turn.chain);
+            Some(turn)
         })??;
         if !puzzle.is_solved {
             let history = outline.history()?;
@@ -41,34 +43,24 @@ impl Session {
         goals.into_iter().find(|goal| !goal.is_met() && goal.timing == last)
     }
 
-    /// If a single edit has changed an outcome, the chain shows that edit, and the old outcome as a ghost.
+    /// A solution's chain shows each of its edits. If a single edit has changed an outcome, the old one is a ghost.
     fn explain(&self, outcome: &Step, puzzle: &PuzzleView, chains: &Chains<'_>) -> Turn {
         let plain = Turn { chain: chains.chain(outcome), ghost: None };
         let (new, old) = (self.outline(), self.untouched().outline());
         let summaries =
             old.played().zip(new.played()).map(|runs| <[_; 2]>::from(runs).map(|run| RunSummary::of(run, new.end)));
         let change = summaries.map(|[was, now]| was.compare(&now).change);
-        let Some(change) = change.filter(|change| puzzle.edit_count() == 1 && change.is_decisive()) else {
+        let change = change.filter(|change| puzzle.edit_count() == 1 && change.is_decisive());
+        if change.is_none() && !puzzle.is_solved {
             return plain;
-        };
-        let turn = old.read_chains(&mut Slice::endless(), |old| {
-            let turn = chains.turn(old, &change)?;
-            let has_fault = plain.chain.links.iter().any(|link| is_fault(&link.step.fact));
-            Some(match turn.chain.outcome == *outcome {
-                true => turn,
-                false if has_fault => Turn { chain: plain.chain.clone(), ..turn },
-                false => Turn { chain: chains.chain_from_edit(old, outcome), ..turn },
-            })
-        });
-        turn.flatten().unwrap_or(plain)
+        }
+        let turn =
+            old.read_chains(&mut Slice::endless(), |old| match change.and_then(|change| chains.turn(old, &change)) {
+                Some(turn) if turn.chain.outcome == *outcome => turn,
+                other => Turn { chain: chains.chain_from_edit(old, outcome), ghost: other.and_then(|turn| turn.ghost) },
+            });
+        turn.unwrap_or(plain)
     }
-}
-
-fn is_fault(fact: &Fact) -> bool {
-    matches!(
-        fact,
-        Fact::Forgets { .. } | Fact::Paused | Fact::Mishap { mishap: Mishap::Lost(_) | Mishap::Delayed(_), .. }
-    )
 }
 
 fn may_solve(search: &PuzzleSearch, name: &MessageName) -> bool {
@@ -85,13 +77,19 @@ fn outcome_for(goal: &Expectation, chains: &Chains<'_>, start: usize) -> Option<
 
 fn concerns(goal: &Expectation, step: &Step) -> bool {
     use Expectation::*;
-    let is_election = matches!(step.fact, Fact::Elected { .. } | Fact::Unelected(_) | Fact::StillLeads(_));
-    let is_answer = matches!(step.fact, Fact::Answered { .. });
+    let is_election =
+        matches!(step.fact, Fact::Elected { .. } | Fact::Unelected(_) | Fact::StillLeads(_) | Fact::NoQuorum { .. });
+    let is_answer = matches!(step.fact, Fact::Answered { .. } | Fact::Waits { .. });
     match goal {
         Quantified(_, subject) => concerns(subject, step),
         Leads(..) | IsLeader(_) | Term(..) => is_election,
         Told(client, _) | ToldTimes(client, ..) | Answered(client, _) => is_answer && step.node == *client,
         Property(..) | Rule(..) => matches!(step.fact, Fact::Breaks { .. }),
-        _ => !is_election && !is_answer,
+        _ => {
+            matches!(
+                step.fact,
+                Fact::Chosen { .. } | Fact::Committed { .. } | Fact::Discards { .. } | Fact::Breaks { .. }
+            ) || step.fact.is_ending() && !is_election
+        }
     }
 }

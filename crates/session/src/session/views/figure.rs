@@ -1,6 +1,6 @@
 //! What a figure shows of a run: the stretch between its `moment` and `end`, without what the author hides.
 
-use crate::scenario::{Hidden, Problem, parse_moment};
+use crate::scenario::{Hidden, Problem, Why, parse_moment};
 use crate::session::{RunHistory, Session, View};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Moment;
@@ -18,11 +18,11 @@ pub fn host_moment(text: &str) -> Result<Moment, Problem> {
     Ok(if text.contains('+') { moment } else { Moment::after_tick(moment.tick) })
 }
 
-/// Names a chain: that of the last outcome before a position, or that of a node's last step.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// Names a chain by what an author asks at a position.
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Subject {
     pub position: usize,
-    pub node: Option<NodeId>,
+    pub why: Why,
 }
 
 impl Subject {
@@ -31,7 +31,7 @@ impl Subject {
     pub fn last_outcome(history: RunHistory<'_>, limits: [Option<Moment>; 3]) -> Self {
         let last = limits.into_iter().flatten().min();
         let position = history.moments().partition_point(|moment| last.is_none_or(|last| *moment <= last));
-        Self { position, node: None }
+        Self { position, why: Why::default() }
     }
 }
 
@@ -43,9 +43,9 @@ impl Session {
         let &(position, moment, _) = reached.last()?;
         let mut texts =
             self.branch().lines.iter().map(|line| &line.item.what).filter(|what| what.shown_text().is_some());
-        let node = texts.nth(reached.len() - 1)?.as_caption()?.why?.node;
+        let why = texts.nth(reached.len() - 1)?.as_caption()?.why.clone()?;
         let is_changed = view.caption.as_ref().is_some_and(|caption| caption.run_changed);
-        (!is_changed && !history.has_moved_on(moment.tick, view.position)).then_some(Subject { position, node })
+        (!is_changed && !history.has_moved_on(moment.tick, view.position)).then_some(Subject { position, why })
     }
 
     /// Reads a figure's `moment` or `end`. The run must have been played that far.

@@ -1,8 +1,9 @@
 //! Why a ballot or an election has failed.
 
 use super::fact::{Fact, Objection, Step};
-use super::record::Record;
-use paxos_engine::node::{Ballot, Kind, NodeId};
+use super::faults::distinct;
+use super::record::{Reader, Record};
+use paxos_engine::node::{Ballot, Kind, NodeId, Value};
 
 /// A request that a ballot's owner sends to all servers, and the reply that counts for it.
 #[derive(Clone, Copy)]
@@ -12,6 +13,28 @@ pub(super) struct Exchange {
 }
 
 pub(super) const PROMISES: Exchange = Exchange { request: Kind::Prepare, reply: Kind::Promise };
+
+impl Reader<'_, '_> {
+    /// Notes that the node wins a ballot or a term, and that those who have stood since the last election do not.
+    pub fn note_election(&mut self, won: Ballot, voters: Vec<NodeId>) {
+        let since = self.record.last_election(self.index).map_or(0, |it| it.event);
+        let mut losers: Vec<Ballot> = Vec::new();
+        for step in self.record.between(since, self.index) {
+            if let Fact::Campaigns { ballot, .. } = step.fact
+                && ballot.node != won.node
+                && ballot.round <= won.round
+            {
+                losers.retain(|earlier| earlier.node != ballot.node);
+                losers.push(ballot);
+            }
+        }
+        for ballot in losers {
+            self.note_of(ballot.node, Fact::Loses(ballot));
+        }
+        self.note_left_behind();
+        self.note(Fact::Elected { ballot: won, voters });
+    }
+}
 
 impl Record<'_> {
     /// Says why the ballot's owner lacks this server's reply at an event: the server has refused, or the request or
@@ -82,13 +105,12 @@ impl Record<'_> {
                 };
                 let others = voters.iter().filter(|voter| **voter != step.node);
                 let votes = others.filter_map(|voter| self.last_of(*voter, event, supports));
-                own.into_iter().chain(self.refused_rivals(step, *ballot)).chain(votes).collect()
+                let cause = own.as_ref().and_then(|own| self.occasion_of_candidacy(own));
+                let grounds = cause.into_iter().chain(self.postponement(step)).chain(own);
+                grounds.chain(self.refused_rivals(step, *ballot)).chain(votes).collect()
             }
-            Fact::Campaigns { has_timed_out: true, .. } => {
-                let leader = self.last(event, |fact| matches!(fact, Fact::Elected { .. })).map(|it| it.node);
-                let leader = leader.filter(|leader| *leader != step.node);
-                Vec::from_iter(leader.and_then(|leader| self.silence(step.node, leader, event)))
-            }
+            Fact::Campaigns { .. } | Fact::Polls { .. } => Vec::from_iter(self.occasion_of_candidacy(step)),
+            Fact::Loses(ballot) => self.grounds_of_defeat(step, *ballot, exchange),
             Fact::Unelected(round) => self.obstacles_of_round(*round, None, exchange, event),
             Fact::Refuses { promised, .. } => {
                 let promises = |fact: &Fact| matches!(fact, Fact::Promises { ballot, .. } if ballot == promised);
@@ -96,6 +118,45 @@ impl Record<'_> {
             }
             _ => return None,
         })
+    }
+
+    /// Returns why a server has stood for election.
+    fn occasion_of_candidacy(&self, step: &Step) -> Option<Step> {
+        let want = self.want_of_leader(step.node, step.event);
+        if matches!(step.fact, Fact::Campaigns { has_timed_out: true, .. } | Fact::Polls { has_timed_out: true }) {
+            return want.or_else(|| self.occasion_of_first_attempt(step));
+        }
+        // A user has fired its timer, or a client has asked the leader to hand over.
+        let since = self.last_election(step.event)?.event;
+        let transfer = Fact::Asks(Value::new_unchecked(&format!(">{}", step.node)));
+        self.between(since, step.event).rfind(|it| it.fact == transfer).cloned().or(want)
+    }
+
+    /// A candidate goes on trying, also once it can hear the leader again.
+    fn occasion_of_first_attempt(&self, step: &Step) -> Option<Step> {
+        let since = self.last_election(step.event.checked_sub(1)?)?.event;
+        let is_attempt = |it: &&Step| it.node == step.node && matches!(it.fact, Fact::Campaigns { .. });
+        self.want_of_leader(step.node, self.between(since, step.event).find(is_attempt)?.event)
+    }
+
+    fn grounds_of_defeat(&self, defeat: &Step, ballot: Ballot, exchange: Exchange) -> Vec<Step> {
+        let event = defeat.event;
+        let mut grounds = distinct(self.obstacles(ballot, exchange, event).iter().map(|step| self.root(step)));
+        let stood = self.last(event, |it| matches!(it, Fact::Campaigns { ballot: own, .. } if *own == ballot));
+        let since = stood.as_ref().map_or(0, |it| it.event);
+        let stops =
+            |it: &&Step| it.node == ballot.node && matches!(it.fact, Fact::Crashes | Fact::Paused | Fact::Wiped);
+        grounds.extend(self.between(since, event).find(stops).cloned());
+        if grounds.is_empty() {
+            // The winner was merely faster.
+            let backs_rival = |fact: &Fact| match fact {
+                Fact::Grants(other) | Fact::Promises { ballot: other, .. } => other.node != ballot.node,
+                _ => false,
+            };
+            grounds.extend(self.last(event, backs_rival));
+        }
+        grounds.extend(stood);
+        grounds
     }
 
     /// Returns the refusals that other candidates have met since the previous leader was elected.

@@ -1,7 +1,7 @@
 //! What the steps of a chain say, in terms that all protocols share.
 
 use paxos_engine::node::{Ballot, Data, LogEnd, NodeId, Slot, Value, Variant, Vote};
-use paxos_engine::sim::{Command, LossCause, MessageName};
+use paxos_engine::sim::{Command, LossCause, MessageName, NetworkLink, Span};
 use paxos_engine::world::Property;
 
 /// Something that is true of a node at an event.
@@ -17,6 +17,14 @@ impl Step {
     /// Returns another fact about the same node and event.
     pub(super) fn with(&self, fact: Fact) -> Self {
         Self { event: self.event, node: self.node, fact }
+    }
+
+    /// Returns the event from which on the step is true. A standstill has lasted from then until the end.
+    pub fn first_event(&self) -> usize {
+        match self.fact {
+            Fact::Waits { since, .. } | Fact::NoQuorum { since, .. } => since,
+            _ => self.event,
+        }
     }
 }
 
@@ -49,19 +57,96 @@ pub enum Objection {
     HasLeader,
 }
 
+/// Why a leader stops leading.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Abdication {
+    /// It has heard of this round or term.
+    Outranked(u32),
+    NoQuorum,
+    /// It is no longer a voter.
+    Removed,
+}
+
+/// Something has fewer of a kind than it needs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Shortage {
+    pub unit: Unit,
+    pub have: usize,
+    pub need: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Unit {
+    Promises,
+    Votes,
+    Copies,
+    /// Voting servers that can talk to each other.
+    Servers,
+}
+
+/// What a committed entry does to one key or znode.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DataChange {
+    pub subject: Value,
+    pub kind: ChangeKind,
+    /// A key's new value.
+    pub data: Option<Value>,
+    /// A znode's new version, of its data or of its ACL.
+    pub version: Option<i32>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ChangeKind {
+    Creates,
+    Sets,
+    SetsAcl,
+    Deletes,
+}
+
+/// A request as a server sees it. One typed line may need several.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Call {
+    /// The client's sequence number.
+    pub number: u32,
+    pub request: Value,
+}
+
+/// What an answer means to its client.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Meaning {
+    /// The answer speaks for itself.
+    Plain,
+    /// A write is done. The answer, if there is one, is the old value of this key.
+    Written { key: Option<Value> },
+    /// The client has got the lock or the leadership at this path.
+    Acquired(Value),
+    /// A recipe says what it does.
+    Report,
+    /// No server has answered. The client's library gives up with this error.
+    Failed(&'static str),
+}
+
 /// The subject of each variant is the step's node. A ballot also stands for a term or an epoch, with its leader.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Fact {
     // ----- faults
     Crashes,
+    /// The node crashes while these others are down.
+    CrashesToo(Vec<NodeId>),
     Restarts,
     Wiped,
     Paused,
+    Wakes,
     /// A command cuts these directed links.
     Cut {
         command: Command,
         links: Vec<(NodeId, NodeId)>,
     },
+    Healed(Vec<(NodeId, NodeId)>),
+    /// A command sets the latency of this link.
+    LinkTakes(NetworkLink, Span),
+    /// A command sets how long the node's disk takes for a write.
+    DiskTakes(Span),
     /// A command breaks the connection to this peer.
     Severed(NodeId),
     /// The value of a message to the node is forged.
@@ -79,6 +164,7 @@ pub enum Fact {
         message: MessageName,
         mishap: Mishap,
         missed: Option<Entry>,
+        breaks_connection: bool,
     },
 
     // ----- ballots
@@ -107,6 +193,12 @@ pub enum Fact {
         outranked: Option<Vote>,
         wants: Value,
     },
+    /// By a mistake, the proposer takes `vote` although a promise has reported a vote for another value.
+    Misproposes {
+        vote: Vote,
+        reporter: NodeId,
+        reported: Value,
+    },
     Votes(Vote),
     /// The node has voted for the value, and the ballot's proposer goes ahead without its promise.
     Unheard {
@@ -124,9 +216,15 @@ pub enum Fact {
         voters: Vec<NodeId>,
         wanted: Option<Value>,
     },
+    /// The node wanted this value, and another one is chosen, or the next leader lacks it.
+    NotChosen(Value),
     Learns,
 
     // ----- elections
+    /// The node asks for pre-votes.
+    Polls {
+        has_timed_out: bool,
+    },
     Campaigns {
         ballot: Ballot,
         has_timed_out: bool,
@@ -154,6 +252,9 @@ pub enum Fact {
         ballot: Ballot,
         voters: Vec<NodeId>,
     },
+    /// The node has stood for this ballot, and another server becomes the leader.
+    Loses(Ballot),
+    StepsDown(Abdication),
 
     // ----- logs
     /// A leader puts a new entry into its log.
@@ -161,7 +262,12 @@ pub enum Fact {
     /// The node has the entry, but perhaps not on its disk.
     Takes(Value),
     Stores(Entry),
-    Discards(Entry),
+    /// The leader puts the value into its log, and faults keep it from all other servers.
+    Stranded(Value),
+    Discards {
+        entry: Entry,
+        is_mistake: bool,
+    },
     Installs,
     /// A quorum has the entry, but it is of an older term than the leader's.
     CannotCommit(Entry),
@@ -181,6 +287,38 @@ pub enum Fact {
         slot: Slot,
         value: Value,
         holders: Vec<NodeId>,
+        changes: Vec<DataChange>,
+    },
+    /// Only an event with a mistake or a violation has these. In any other, a node applies what is committed.
+    Applies {
+        slot: Slot,
+        value: Value,
+    },
+
+    // ----- data
+    /// A client's write is committed, and a later request depends on it.
+    TakesEffect(Value),
+    /// The leader orders this write before a request that fails because of it.
+    Precedes {
+        value: Value,
+        version: Option<i32>,
+    },
+    /// The leader orders this write, whose client gets no answer and later asks again.
+    Unconfirmed(Value),
+    /// A request is committed, and `earlier` is the last write of its key before it.
+    Follows {
+        value: Value,
+        earlier: Value,
+        is_write: bool,
+    },
+    /// The leader finds that a write cannot succeed.
+    Rejects {
+        /// The entry that records the failure.
+        value: Value,
+        /// The operation that fails, which may be one part of the request.
+        operation: Value,
+        error: &'static str,
+        expected_version: Option<i32>,
     },
 
     // ----- clients
@@ -188,6 +326,7 @@ pub enum Fact {
     /// The node answers from its state after `applied` entries, which lacks the committed write `missed`.
     Reads {
         client: NodeId,
+        request: Value,
         applied: Slot,
         missed: Option<Value>,
     },
@@ -195,14 +334,35 @@ pub enum Fact {
     Lags(Value),
     /// The client loses its connection to this server.
     Disconnected(NodeId),
-    /// The leader ends this client's session.
-    Expires(NodeId),
+    /// The client fails to connect to this server, while it has requests to send.
+    TurnedAway(NodeId),
+    /// The leader ends this client's session, which deletes its ephemeral znodes.
+    Expires {
+        client: NodeId,
+        deleted: Vec<Value>,
+    },
     HearsOfExpiry,
     /// The client's session has ended, and it has not been told.
     MissesExpiry,
+    /// The server sets a client's watch on a path.
+    Watches {
+        client: NodeId,
+        path: Value,
+    },
+    /// This client has reconnected, and the server finds that one of its watches has missed a change.
+    RestoresWatch(NodeId),
+    /// A watch of the client fires. The entry with this round and index has triggered it, or is the server's last.
+    Notified {
+        kind: Value,
+        path: Value,
+        trigger: (u32, Slot),
+    },
+    /// `request` is the line that the user typed, and `call` the last request that it took.
     Answered {
         request: Option<Value>,
         answer: Option<Value>,
+        call: Option<Call>,
+        meaning: Meaning,
     },
 
     // ----- a user's code
@@ -218,20 +378,54 @@ pub enum Fact {
         /// Whether the store is not linearizable.
         is_of_store: bool,
     },
-    /// No value is chosen by the end.
-    Undecided,
+    /// No value is chosen by the end. The last ballot that has met an obstacle may lack promises or votes.
+    Undecided(Option<(Ballot, Shortage)>),
     /// This value is chosen, but no server has learned that by the end.
     Unknown(Value),
     /// No candidate has won this round or term when the run ends.
     Unelected(u32),
     /// At the end, the node still leads this ballot, although a later one has a leader.
     StillLeads(Ballot),
+    /// No server can reach a quorum. This has been so since the event `since`.
+    NoQuorum {
+        shortage: Shortage,
+        since: usize,
+    },
+    /// At the end, faults keep the client from getting its answer. Without a shortage, the request is committed.
+    Waits {
+        call: Call,
+        shortage: Option<Shortage>,
+        since: usize,
+    },
 }
 
 impl Fact {
     /// Whether the fact describes how things stand at the event, and not what the event does.
     pub fn is_state(&self) -> bool {
-        let is_ending = matches!(self, Self::Undecided | Self::Unknown(_) | Self::Unelected(_) | Self::StillLeads(_));
-        is_ending || matches!(self, Self::Unheard { .. } | Self::Scattered { .. } | Self::Lags(_) | Self::MissesExpiry)
+        use Fact::*;
+        self.is_ending()
+            || matches!(self, Unheard { .. } | Scattered { .. } | NotChosen(_) | Loses(_) | Lags(_) | MissesExpiry)
+    }
+
+    /// Whether the fact says that something has failed to happen.
+    pub fn is_ending(&self) -> bool {
+        use Fact::*;
+        matches!(self, Undecided(_) | Unknown(_) | Unelected(_) | StillLeads(_) | NoQuorum { .. } | Waits { .. })
+    }
+
+    /// Whether an outcome is worth a headline. The others come with an election or a choice, or only confirm.
+    pub fn is_news(&self) -> bool {
+        !matches!(
+            self,
+            Self::Loses(_)
+                | Self::NotChosen(_)
+                | Self::Inherits(_)
+                | Self::Answered { answer: None, meaning: Meaning::Plain, .. }
+        )
+    }
+
+    /// Whether the fact is a fault that no protocol tolerates.
+    pub(super) fn is_untolerated(&self) -> bool {
+        matches!(self, Self::Forgets { .. } | Self::Errs(_) | Self::Forged(_) | Self::Wiped)
     }
 }

@@ -1,39 +1,29 @@
-//! What the steps of any replicated log rest on: commits, overwritten entries and answers.
+//! What the steps of any replicated log rest on: commits and overwritten entries.
 
-use super::fact::{Entry, Fact, Step};
-use super::record::{Reader, Record, operation};
-use crate::session::{RoleView, TraceView};
-use paxos_engine::node::{Ballot, Kind, NodeId, Slot, Value};
-use paxos_protocols::log::{ClientReason, LogEntry};
+use super::fact::{DataChange, Entry, Fact, Step};
+use super::faults::distinct;
+use super::record::{Reader, Record};
+use crate::session::TraceView;
+use paxos_engine::node::{Kind, NodeId, Slot, Value};
+use paxos_protocols::log::LogEntry;
 
 impl Reader<'_, '_> {
-    /// Notes each value that the event commits for the first time.
-    pub fn note_commits(&mut self) {
+    /// Notes each value that the event commits for the first time, with what it does to the data.
+    pub fn note_commits(&mut self, changes_of: impl Fn(&Value) -> Vec<DataChange>) {
         for (slot, vote) in &self.event.newly_chosen {
             let is_known = |fact: &Fact| matches!(fact, Fact::Committed { slot: known, value, .. } if known == slot && *value == vote.value);
             // Most slots are chosen once, and need no search.
             if !self.record.history.is_chosen_again(*slot) || self.record.last(self.index, is_known).is_none() {
                 let holders = self.record.holders(&vote.value, self.index);
-                self.note(Fact::Committed { slot: *slot, value: vote.value.clone(), holders });
+                let changes = changes_of(&vote.value);
+                self.note(Fact::Committed { slot: *slot, value: vote.value.clone(), holders, changes });
             }
         }
-    }
-
-    pub fn note_client(&mut self, reason: &ClientReason) {
-        if let ClientReason::Answered { command, answer } = reason {
-            self.note(Fact::Answered { request: Some(command.operation.clone()), answer: answer.clone() });
+        if !self.event.newly_broken.is_empty() || self.record.mistake_at(self.index).is_some() {
+            for (slot, value) in &self.event.decided {
+                self.note(Fact::Applies { slot: *slot, value: value.clone() });
+            }
         }
-    }
-
-    /// Notes that the node answers a read from its first `applied` entries.
-    pub fn note_read(&mut self, client: NodeId, request: &str, applied: Slot) {
-        let commits = self.record.steps.iter().rev().filter_map(|step| match &step.fact {
-            Fact::Committed { slot, value, .. } => Some((*slot, value)),
-            _ => None,
-        });
-        let unapplied = commits.take_while(|(slot, _)| *slot >= applied).map(|(_, value)| value);
-        let missed = unapplied.filter(|value| writes(operation(value).as_str(), request)).last().cloned();
-        self.note(Fact::Reads { client, applied, missed });
     }
 
     /// Notes the entries of a new leader's log that are not committed yet.
@@ -51,22 +41,50 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// Notes the loss of each wanted entry that the node holds.
-    pub fn note_discarded(&mut self, is_wanted: impl Fn(&Entry) -> bool) {
-        for entry in self.record.entries_of(self.node, self.index).into_iter().filter(is_wanted) {
-            self.note(Fact::Discards(entry));
+    /// Notes each open value of the last leader that the node lacks as it takes over.
+    pub fn note_left_behind(&mut self) {
+        let (record, event) = (&*self.record, self.index);
+        let Some(last) = record.last_election(event).filter(|last| last.node != self.node) else { return };
+        let mut left_behind = Vec::new();
+        for step in record.between(last.event, event) {
+            match &step.fact {
+                Fact::Appends(entry) if step.node == last.node => left_behind.push(entry.value.clone()),
+                Fact::Committed { value, .. } => left_behind.retain(|open| open != value),
+                _ => {}
+            }
+        }
+        left_behind.retain(|value| record.is_requested(value) && record.lacks(self.node, value, event));
+        for value in left_behind {
+            self.note_of(last.node, Fact::NotChosen(value));
         }
     }
-}
 
-/// Returns what a request is about: the first path in it, or else the key with which it begins.
-pub(super) fn subject(request: &str) -> &str {
-    let path = request.split(' ').find(|word| word.starts_with('/'));
-    path.unwrap_or_else(|| request.split(['=', '?']).next().unwrap_or_default())
-}
+    /// Notes that the node installs a snapshot, which replaces the entries that were never committed.
+    pub fn note_snapshot(&mut self) {
+        let (record, event) = (&*self.record, self.index);
+        let last_round = record.last_election(event).map_or(0, |it| match it.fact {
+            Fact::Elected { ballot, .. } => ballot.round,
+            _ => unreachable!("the search was for an election"),
+        });
+        // A retry commits the same value as another entry.
+        let is_lost = |entry: &Entry| {
+            let last_append = record.last(event, |it| matches!(it, Fact::Appends(own) if own.value == entry.value));
+            let is_retried = last_append.is_some_and(|it| it.fact != Fact::Appends(entry.clone()));
+            entry.round < last_round && (is_retried || record.commit_of(&entry.value, event).is_none())
+        };
+        let lost: Vec<Entry> = record.entries_of(self.node, event).into_iter().rev().take_while(is_lost).collect();
+        if !self.event.written.is_empty() {
+            self.note_discarded(false, |entry| lost.contains(entry));
+        }
+        self.note(Fact::Installs);
+    }
 
-fn writes(operation: &str, read: &str) -> bool {
-    subject(operation) == subject(read) && operation != read
+    /// Notes the loss of each wanted entry that the node holds.
+    pub fn note_discarded(&mut self, is_mistake: bool, is_wanted: impl Fn(&Entry) -> bool) {
+        for entry in self.record.entries_of(self.node, self.index).into_iter().filter(is_wanted) {
+            self.note(Fact::Discards { entry, is_mistake });
+        }
+    }
 }
 
 impl Record<'_> {
@@ -76,7 +94,7 @@ impl Record<'_> {
         for step in self.until(event).iter().filter(|step| step.node == node) {
             match &step.fact {
                 Fact::Stores(entry) => entries.push(entry.clone()),
-                Fact::Discards(gone) => entries.retain(|entry| entry != gone),
+                Fact::Discards { entry: gone, .. } => entries.retain(|entry| entry != gone),
                 Fact::Wiped | Fact::Installs => entries.clear(),
                 _ => {}
             }
@@ -87,7 +105,7 @@ impl Record<'_> {
     /// Returns the step in which the node stored the value, if it is known to hold it at this event.
     pub fn stored(&self, node: NodeId, value: &Value, event: usize) -> Option<Step> {
         let concerns = |fact: &Fact| match fact {
-            Fact::Stores(entry) | Fact::Discards(entry) => entry.value == *value,
+            Fact::Stores(entry) | Fact::Discards { entry, .. } => entry.value == *value,
             Fact::Wiped | Fact::Installs => true,
             _ => false,
         };
@@ -95,13 +113,13 @@ impl Record<'_> {
     }
 
     /// Returns the servers that hold the value at this event, or none if a snapshot may have spread it further.
-    fn holders(&self, value: &Value, event: usize) -> Vec<NodeId> {
+    pub fn holders(&self, value: &Value, event: usize) -> Vec<NodeId> {
         let appended = self.last(event, |fact| matches!(fact, Fact::Appends(entry) if entry.value == *value));
         let mut holders = Vec::new();
         for step in self.between(appended.map_or(0, |it| it.event), event) {
             match &step.fact {
                 Fact::Stores(entry) if entry.value == *value => holders.push(step.node),
-                Fact::Discards(entry) if entry.value == *value => holders.retain(|node| *node != step.node),
+                Fact::Discards { entry, .. } if entry.value == *value => holders.retain(|node| *node != step.node),
                 Fact::Wiped => holders.retain(|node| *node != step.node),
                 Fact::Installs => return Vec::new(),
                 _ => {}
@@ -123,7 +141,7 @@ impl Record<'_> {
         self.last_of(node, event, may_bring).is_none()
     }
 
-    fn append_of(&self, entry: &Entry, event: usize) -> Option<Step> {
+    pub fn append_of(&self, entry: &Entry, event: usize) -> Option<Step> {
         self.last(event, |fact| matches!(fact, Fact::Appends(appended) if appended == entry))
     }
 
@@ -143,7 +161,16 @@ impl Record<'_> {
         Some(if lacks { miss.missing(entry.clone()) } else { miss })
     }
 
-    fn last_election(&self, event: usize) -> Option<Step> {
+    /// Like [`Self::missed_entry`], but also if the leader has not even sent the entry, for want of a connection.
+    pub fn cause_of_lack(&self, node: NodeId, entry: &Entry, event: usize) -> Option<Step> {
+        let append = self.append_of(entry, event).filter(|append| append.node != node)?;
+        self.missed_entry(node, entry, event).or_else(|| {
+            let outage = self.outages(append.event).between(append.node, node).cloned();
+            outage.or_else(|| self.silence(append.node, node, append.event))
+        })
+    }
+
+    pub fn last_election(&self, event: usize) -> Option<Step> {
         self.last(event, |fact| matches!(fact, Fact::Elected { .. }))
     }
 
@@ -154,18 +181,34 @@ impl Record<'_> {
             Fact::Committed { value, holders, .. } => self.grounds_of_commit(step, value, holders),
             Fact::Appends(entry) => self.grounds_of_append(step, entry),
             Fact::Stores(entry) => Vec::from_iter(self.append_of(entry, event)),
+            Fact::Stranded(value) => Vec::from_iter(self.request_behind(value, event)),
+            Fact::Applies { .. } => Vec::from_iter(self.mistake_at(event)),
             Fact::CannotCommit(entry) => self.grounds_of_waiting(step, entry),
-            Fact::Discards(entry) => self.grounds_of_discard(step, entry),
+            Fact::Discards { entry, is_mistake: true } => self.grounds_of_deletion(step, entry),
+            Fact::Discards { entry, .. } => self.grounds_of_discard(step, entry),
+            Fact::NotChosen(value) => {
+                let append = self.last(event, |it| matches!(it, Fact::Appends(entry) if entry.value == *value));
+                let Some(Step { fact: Fact::Appends(entry), .. }) = append else { return Vec::new() };
+                self.grounds_of_discard(step, &entry)
+            }
             Fact::Inherits(value) => {
                 let election = self.last_of(step.node, event, |fact| matches!(fact, Fact::Elected { .. }));
                 election.into_iter().chain(self.stored(step.node, value, event)).collect()
             }
-            Fact::Answered { request, .. } => self.grounds_of_answer(step, request.as_ref()),
-            Fact::Reads { missed: Some(value), .. } => self.grounds_of_stale_read(step, value),
-            Fact::Reads { client, applied, .. } => self.grounds_of_read(step, *client, *applied),
-            Fact::StillLeads(ballot) => self.grounds_of_old_leader(step, *ballot),
-            _ => Vec::new(),
+            _ => self.grounds_in_data(step),
         }
+    }
+
+    /// Returns the last step that commits the value.
+    pub fn commit_of(&self, value: &Value, event: usize) -> Option<Step> {
+        self.last(event, |fact| matches!(fact, Fact::Committed { value: own, .. } if own == value))
+    }
+
+    /// Returns the mistake by which a value is committed without the copies that it needs.
+    fn mistake_behind_commit(&self, event: usize, holders: &[NodeId]) -> Option<Step> {
+        let counted = self.delivered(event).map(|id| &self.messages[id as usize]);
+        let early = counted.filter(|reply| !holders.is_empty() && !holders.contains(&reply.name.from));
+        early.and_then(|reply| self.mistake_at(reply.sent_by)).or_else(|| self.mistake_at(event))
     }
 
     fn grounds_of_commit(&self, commit: &Step, value: &Value, holders: &[NodeId]) -> Vec<Step> {
@@ -186,25 +229,28 @@ impl Record<'_> {
                 && is_disconnected
                 && matches!(&step.fact, Fact::Answered { request: Some(it), .. } if it == own)
         };
-        let mut grounds = Vec::new();
+        let mut grounds = Vec::from_iter(self.mistake_behind_commit(event, holders));
+        grounds.extend(self.failover(asked.as_ref(), append.event));
         if let Some(early_answer) = self.between(append.event, event).find(fails) {
             let mut misses = self.servers().filter_map(|server| self.missed_entry(server, entry, early_answer.event));
             grounds.push(early_answer.clone());
             grounds.extend(misses.find(|miss| !miss.is_lateness()));
         }
+        grounds.extend(self.slow_quorum(&append, holders, event));
         grounds.push(append.clone());
         grounds.extend(holders.iter().filter(|it| **it != append.node).filter_map(|it| self.stored(*it, value, event)));
         grounds
     }
 
-    /// Returns the request that an entry comes from. A leader may have reworded it, but not changed its subject.
-    fn request_behind(&self, value: &Value, event: usize) -> Option<Step> {
-        let (client, _) = value.command_number()?;
-        let operation = operation(value);
-        let is_alike =
-            |fact: &Fact| matches!(fact, Fact::Asks(it) if subject(it.as_str()) == subject(operation.as_str()));
-        let exact = self.last_of(client, event, |fact| *fact == Fact::Asks(operation.clone()));
-        exact.or_else(|| self.last_of(client, event, is_alike))
+    /// Returns what has slowed the server whose answer completes a quorum, and why a faster one is missing.
+    fn slow_quorum(&self, append: &Step, holders: &[NodeId], event: usize) -> Vec<Step> {
+        let leader = append.node;
+        let last = self.delivered(event).map_or(leader, |id| self.messages[id as usize].name.from);
+        let slow_link = || self.slow_link(leader, last, append.event).or(self.slow_link(last, leader, append.event));
+        let Some(slowness) = self.slow_disk(last, append.event).or_else(slow_link) else { return Vec::new() };
+        let outages = self.outages(append.event);
+        let absence = self.servers().filter(|it| !holders.contains(it)).find_map(|it| outages.between(leader, it));
+        [slowness].into_iter().chain(absence.cloned()).collect()
     }
 
     /// The entry is older than its leader's election, and has since reached a majority.
@@ -227,112 +273,94 @@ impl Record<'_> {
         voters.iter().filter_map(|voter| self.missed_entry(*voter, &lost, append.event)).collect()
     }
 
-    /// A request that outlasts a leader rests on the election of the next.
+    /// A request that outlasts a leader, or finds none, rests on the election of the next.
+    fn failover(&self, asked: Option<&Step>, appended: usize) -> Option<Step> {
+        let election = self.last_election(appended)?;
+        (election.event > asked?.event).then_some(election)
+    }
+
     fn grounds_of_append(&self, append: &Step, entry: &Entry) -> Vec<Step> {
         let Some(asked) = self.request_behind(&entry.value, append.event) else {
             return self.grounds_of_gap(append, entry);
         };
-        let failover = self.last_election(append.event).filter(|election| election.event > asked.event);
-        let is_request = |trace: &TraceView| trace.name.from == asked.node && trace.name.label.kind == Kind::Request;
-        let lost = self.losses(asked.event..=append.event, is_request).into_iter().take(1);
-        failover.into_iter().chain(lost).chain([asked.clone()]).collect()
+        self.failover(Some(&asked), append.event).into_iter().chain([asked]).collect()
     }
 
+    /// An overwritten entry rests on why it did not spread, and on why its rival won.
     fn grounds_of_discard(&self, discard: &Step, entry: &Entry) -> Vec<Step> {
         let value = &entry.value;
         let stored = self.last_of(discard.node, discard.event, |fact| *fact == Fact::Stores(entry.clone()));
         let deposes = |step: &&Step| {
-            matches!(&step.fact, Fact::Elected { ballot, .. } if ballot.round >= entry.round)
-                && self.lacks(step.node, value, step.event)
+            matches!(&step.fact, Fact::Elected { ballot, .. } if ballot.round >= entry.round && step.node != discard.node)
+                && self.stored(step.node, value, step.event).is_none()
         };
-        let since = self.append_of(entry, discard.event).map_or(0, |append| append.event);
-        let election = self.between(since, discard.event).rfind(deposes);
-        let Some(election @ Step { fact: Fact::Elected { ballot, voters }, .. }) = election else {
+        let Some(election @ Step { fact: Fact::Elected { ballot, voters }, .. }) =
+            self.until(discard.event).iter().rfind(deposes)
+        else {
             return Vec::from_iter(stored);
         };
         let mut grounds = Vec::from_iter(self.last(discard.event, |fact| *fact == Fact::CannotCommit(entry.clone())));
-        let overruled = voters.iter().find_map(|voter| {
-            let grant = self.last_of(*voter, election.event, |fact| *fact == Fact::Grants(*ballot))?;
-            let last_round = |node| self.entries_of(node, grant.event).last().map(|entry| entry.round);
-            let is_behind = last_round(*voter)? < last_round(election.node)?;
-            self.stored(*voter, value, grant.event).filter(|_| is_behind).map(|_| grant)
-        });
-        match overruled {
-            Some(grant) => grounds.push(grant.with(Fact::GrantsDespite { value: value.clone(), ballot: *ballot })),
-            None => {
-                grounds.extend(voters.iter().filter_map(|voter| self.missed_entry(*voter, entry, election.event)));
-                grounds.push(election.with(Fact::LeadsWithout { value: value.clone(), ballot: *ballot }));
-            }
+        if let Some(grant) = self.overruled_vote(election, voters, value) {
+            grounds.push(grant.with(Fact::GrantsDespite { value: value.clone(), ballot: *ballot }));
+            grounds.extend(stored);
+            return grounds;
+        }
+        let append = self.append_of(entry, discard.event);
+        // An old leader may take the request long after the election.
+        let is_later = append.as_ref().is_some_and(|append| append.event > election.event);
+        let horizon = if is_later { discard.event } else { election.event };
+        let misses: Vec<Step> = voters.iter().filter_map(|voter| self.cause_of_lack(*voter, entry, horizon)).collect();
+        let mut roots = distinct(misses.iter().map(|miss| self.root(miss)));
+        roots.extend(self.losses_of_copies(value, voters, election.event));
+        // The sentence of a single loss says already who misses the value.
+        let is_told = roots.iter().all(|root| matches!(root.fact, Fact::Mishap { .. }));
+        if let Some(append) = append.filter(|_| !is_told && self.has_stayed_with_its_leader(value, discard.event)) {
+            grounds.push(append.with(Fact::Stranded(value.clone())));
+        }
+        grounds.extend(roots);
+        if is_later || !self.lacks(election.node, value, election.event) {
+            grounds.push(election.clone());
+        } else {
+            grounds.push(election.with(Fact::LeadsWithout { value: value.clone(), ballot: *ballot }));
         }
         grounds.extend(stored);
         grounds
     }
 
-    fn grounds_of_answer(&self, answer: &Step, request: Option<&Value>) -> Vec<Step> {
-        let Some(reply) = self.delivered(answer.event).map(|id| &self.messages[id as usize]) else { return Vec::new() };
-        let is_read = |step: &&Step| matches!(step.fact, Fact::Reads { client, .. } if client == answer.node);
-        if let Some(read) = self.at(reply.sent_by).iter().find(is_read) {
-            return vec![read.clone()];
-        }
-        let asked = self.last_of(answer.node, answer.event, |it| matches!(it, Fact::Asks(it) if Some(it) == request));
-        let commits = |step: &&Step| matches!(&step.fact, Fact::Committed { value, .. } if value.command_number().is_some_and(|it| it.0 == answer.node));
-        let since = asked.as_ref().map_or(0, |asked| asked.event);
-        self.between(since, reply.sent_by).rfind(commits).cloned().into_iter().chain(asked).collect()
+    /// Returns the vote of a server that has the value, for a candidate whose log ends in a later term.
+    fn overruled_vote(&self, election: &Step, voters: &[NodeId], value: &Value) -> Option<Step> {
+        let Fact::Elected { ballot, .. } = election.fact else { return None };
+        voters.iter().find_map(|voter| {
+            let grant = self.last_of(*voter, election.event, |fact| *fact == Fact::Grants(ballot))?;
+            let last_round = |node| self.entries_of(node, grant.event).last().map(|entry| entry.round);
+            let is_behind = last_round(*voter)? < last_round(election.node)?;
+            self.stored(*voter, value, grant.event).filter(|_| is_behind).map(|_| grant)
+        })
     }
 
-    /// A read rests on the last write that it sees.
-    fn grounds_of_read(&self, read: &Step, client: NodeId, applied: Slot) -> Vec<Step> {
-        let asked = self.last_of(client, read.event, |fact| matches!(fact, Fact::Asks(_)));
-        let Some(Step { fact: Fact::Asks(request), .. }) = &asked else { return Vec::new() };
-        let is_seen = |fact: &Fact| matches!(fact, Fact::Committed { slot, value, .. } if *slot < applied && writes(operation(value).as_str(), request.as_str()));
-        self.last(read.event, is_seen).into_iter().chain(asked.clone()).collect()
+    /// Returns the wipes in which these servers have lost a value that they had stored.
+    fn losses_of_copies(&self, value: &Value, servers: &[NodeId], event: usize) -> Vec<Step> {
+        let wipes = servers.iter().filter_map(|server| self.last_of(*server, event, |fact| *fact == Fact::Wiped));
+        wipes.filter(|wipe| self.stored(wipe.node, value, wipe.event.saturating_sub(1)).is_some()).collect()
     }
 
-    fn grounds_of_stale_read(&self, read: &Step, missed: &Value) -> Vec<Step> {
-        let commits = |fact: &Fact| matches!(fact, Fact::Committed { value, .. } if value == missed);
-        let Some(commit) = self.last(read.event, commits) else { return Vec::new() };
-        let append = self.last(commit.event, |fact| matches!(fact, Fact::Appends(entry) if entry.value == *missed));
-        let mut grounds = Vec::new();
-        if self.stored(read.node, missed, read.event).is_some() {
-            let is_news = |trace: &TraceView| trace.name.from == commit.node && trace.name.to == read.node;
-            let miss = self.miss(commit.event..=read.event, is_news).filter(|miss| !miss.is_lateness());
-            grounds.push(miss.unwrap_or_else(|| read.with(Fact::Lags(missed.clone()))));
-        } else if let Some(Step { fact: Fact::Appends(entry), .. }) = &append {
-            grounds.extend(self.missed_entry(read.node, entry, read.event));
-        }
-        grounds.extend(self.at(read.event).iter().filter(|step| matches!(step.fact, Fact::Errs(_))).cloned());
-        grounds.push(commit);
-        grounds
-    }
-
-    fn grounds_of_old_leader(&self, step: &Step, own: Ballot) -> Vec<Step> {
-        let Some(election) = self.last(step.event, |it| matches!(it, Fact::Elected { ballot, .. } if *ballot > own))
-        else {
-            return Vec::new();
+    /// Whether only one server has ever had the value.
+    pub fn has_stayed_with_its_leader(&self, value: &Value, event: usize) -> bool {
+        let has_it = |step: &&Step| match &step.fact {
+            Fact::Appends(entry) | Fact::Stores(entry) => entry.value == *value,
+            Fact::Takes(taken) => taken == value,
+            _ => false,
         };
-        let begins = |fact: &Fact| matches!(fact, Fact::Campaigns { .. } | Fact::IsNamed);
-        let since = self.last_of(election.node, election.event, begins).map_or(election.event, |it| it.event);
-        let is_news = |trace: &TraceView| trace.name.from == election.node && trace.name.to == step.node;
-        let mut losses = self.losses(since..=step.event, is_news);
-        losses.dedup_by_key(
-            |loss| if let Fact::Mishap { message, .. } = loss.fact { Some(message.label.kind) } else { None },
-        );
-        losses.truncate(2);
-        let pause = self.last_of(step.node, step.event, |fact| *fact == Fact::Paused).filter(|_| losses.is_empty());
-        losses.into_iter().chain(pause).chain([election]).collect()
+        let mut nodes = self.until(event).iter().filter(has_it).map(|step| step.node);
+        nodes.next().is_some_and(|first| nodes.all(|node| node == first))
     }
 
-    /// Returns the servers that still lead at the end, although a later ballot has a leader.
-    pub fn old_leaders(&self, end: usize) -> Vec<Step> {
-        let elected = |step: &Step| if let Fact::Elected { ballot, .. } = step.fact { Some(ballot) } else { None };
-        let ballots: Vec<Ballot> = self.steps.iter().filter_map(elected).collect();
-        let nodes = self.history.nodes_at(end + 1);
-        let led = nodes.iter().filter_map(|node| {
-            let server = node.server.as_ref()?;
-            server.leads().filter(|_| !matches!(server.role, Some(RoleView::Candidate(_))))
-        });
-        let old = led.filter(|own| ballots.contains(own) && ballots.iter().any(|other| other.round > own.round));
-        old.map(|ballot| Step { event: end, node: ballot.node, fact: Fact::StillLeads(ballot) }).collect()
+    /// A mistake deletes an entry because an old message has come late.
+    fn grounds_of_deletion(&self, deletion: &Step, entry: &Entry) -> Vec<Step> {
+        let event = deletion.event;
+        let delay = self.delivered(event).and_then(|id| self.delay(id, event));
+        let stored = self.last_of(deletion.node, event, |fact| *fact == Fact::Stores(entry.clone()));
+        [self.mistake_at(event), delay, stored].into_iter().flatten().collect()
     }
 }
 

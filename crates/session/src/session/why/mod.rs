@@ -2,8 +2,9 @@
 //!
 //! 1. `record` reads the events once, and keeps what they mean as [`Step`]s. Each `protocol` translates its own
 //!    reasons into the shared [`Fact`]s.
-//! 2. Each protocol says what a step rests on: what it counted, read and missed. `ballots` and `log` have the rules
-//!    that several protocols share, and `faults` follows a missed message to the fault that stopped it.
+//! 2. Each protocol says what a step rests on: what it counted, read and missed. The rules that several protocols
+//!    share are in `ballots`, `reigns`, `log`, `data`, `standstill` and `breach`. `faults` follows a missed message
+//!    to the fault that stopped it.
 //! 3. `cut` walks back from an outcome along those rules, and keeps the few steps that explain the most.
 //!
 //! After an edit, `turn` finds the outcome that is new, and starts its chain at the edit.
@@ -11,23 +12,31 @@
 //! A fact is true of the run whichever chain it appears in. Only the choice of steps is a matter of judgement.
 
 mod ballots;
+mod breach;
 mod cut;
+mod data;
 mod fact;
 mod faults;
 mod log;
 mod protocol;
 mod record;
+mod reigns;
+mod requests;
+mod standstill;
 mod turn;
 
 pub use cut::MAX_CHAIN_STEPS;
-pub use fact::{Entry, Fact, Mishap, Objection, Step};
+pub use fact::{
+    Abdication, Call, ChangeKind, DataChange, Entry, Fact, Meaning, Mishap, Objection, Shortage, Step, Unit,
+};
 pub use turn::Turn;
 
 use super::views::figure::Subject;
+use crate::scenario::{OutcomeKind, Why};
 use crate::session::views::outline::Outline;
 use crate::session::{RunHistory, Session, Slice};
-use paxos_engine::node::Kind;
-use record::{Notes, Record};
+use paxos_engine::node::{Kind, Value};
+use record::{Notes, Record, operation};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -51,6 +60,8 @@ pub struct Link {
     pub before: Option<Step>,
     /// Whether the step follows from a timeout that was drawn at random.
     pub is_luck: bool,
+    /// Whether the step's own chain has a step that this one lacks. See [`Chains::find_depths`].
+    pub goes_deeper: bool,
 }
 
 /// The outcomes of a run, and their chains.
@@ -87,12 +98,12 @@ impl Session {
         let texts = self.branch().lines.iter().map(|line| &line.item).filter(|item| item.what.shown_text().is_some());
         let subjects: Vec<_> = (texts.zip(history.captions()))
             .filter_map(|(item, &(position, ..))| {
-                Some((item.line, Subject { position, node: item.what.as_caption()?.why?.node }))
+                Some((item.line, Subject { position, why: item.what.as_caption()?.why.clone()? }))
             })
             .collect();
         let Some((_, last)) = subjects.last() else { return Vec::new() };
         let chains = Chains::new(history, last.position);
-        subjects.iter().filter(|(_, subject)| chains.step_of(*subject).is_none()).map(|(line, _)| *line).collect()
+        subjects.iter().filter(|(_, subject)| chains.step_of(subject).is_none()).map(|(line, _)| *line).collect()
     }
 }
 
@@ -118,14 +129,22 @@ impl<'a> Chains<'a> {
 
     fn is_outcome(&self, step: &Step) -> bool {
         let record = &self.record;
+        let later = || record.steps[record.until(step.event).len()..].iter();
         match &step.fact {
             Fact::Chosen { .. } | Fact::Elected { .. } | Fact::Answered { .. } | Fact::Breaks { .. } => true,
+            Fact::StepsDown(_) | Fact::Expires { .. } | Fact::Notified { .. } => true,
             Fact::Committed { value, .. } => record.is_requested(value),
+            // Otherwise its commit tells the story.
+            Fact::Inherits(value) => record.is_requested(value) && record.commit_of(value, step.event).is_some(),
+            // Late votes can still make a second leader, and a violation can choose a second value.
+            Fact::Loses(ballot) => {
+                !later().any(|it| matches!(it.fact, Fact::Elected { ballot: own, .. } if own == *ballot))
+            }
+            Fact::NotChosen(value) => !record.between(step.event, usize::MAX).any(|it| decides_fate(&it.fact, value)),
             // A leader may have a follower truncate its own proposals, and send them again.
-            Fact::Discards(entry) => {
-                let later = &record.steps[record.until(step.event).len()..];
+            Fact::Discards { entry, .. } => {
                 let stores_again = |it: &Step| it.node == step.node && it.fact == Fact::Stores(entry.clone());
-                record.is_requested(&entry.value) && !later.iter().any(stores_again)
+                record.is_requested(&entry.value) && !later().any(stores_again)
             }
             _ => false,
         }
@@ -136,11 +155,23 @@ impl<'a> Chains<'a> {
         self.chain_through(Vec::new(), outcome)
     }
 
+    /// Marks the steps that are worth asking about again.
+    pub fn find_depths(&self, chain: &mut Chain) {
+        let shown: Vec<Step> = chain.links.iter().map(|link| link.step.clone()).collect();
+        for link in chain.links.iter_mut().filter(|link| link.step != chain.outcome) {
+            let own = cut::steps(Vec::new(), &link.step, &self.record);
+            link.goes_deeper = own.iter().any(|step| !shown.iter().any(|known| cut::is_same(known, step)));
+        }
+    }
+
     /// Returns the outcome of an event or, if it has none, its most telling step.
     pub fn step_at(&self, event: usize) -> Option<Step> {
         let steps = || self.record.at(event).iter();
-        let outcome = steps().rfind(|step| self.is_outcome(step));
-        outcome.or_else(|| steps().find(|step| matches!(step.fact, Fact::Discards(_)))).or(steps().next_back()).cloned()
+        let outcome = steps().filter(|step| self.is_outcome(step)).max_by_key(|step| step.fact.is_news());
+        outcome
+            .or_else(|| steps().find(|step| matches!(step.fact, Fact::Discards { .. })))
+            .or(steps().next_back())
+            .cloned()
     }
 
     /// Returns the step of the last event before a position that has one.
@@ -149,13 +180,16 @@ impl<'a> Chains<'a> {
     }
 
     /// Returns the step that an author has named. Before any outcome, that is the last step.
-    pub fn step_of(&self, Subject { position, node }: Subject) -> Option<Step> {
-        let mut earlier = (0..position.min(self.event_count())).rev().filter_map(|event| self.step_at(event));
-        match node {
+    pub fn step_of(&self, Subject { position, why }: &Subject) -> Option<Step> {
+        let position = (*position).min(self.event_count());
+        if let Some(kind) = why.outcome {
+            let is_meant = |step: &Step| step.first_event() < position && is_named(step, kind, why);
+            return self.outcomes().into_iter().rfind(is_meant);
+        }
+        let mut earlier = (0..position).rev().filter_map(|event| self.step_at(event));
+        match why.node {
             Some(node) => earlier.find(|step| step.node == node),
-            None => earlier
-                .find(|step| self.is_outcome(step))
-                .or_else(|| self.last_step_before(position.min(self.event_count()))),
+            None => earlier.find(|step| self.is_outcome(step)).or_else(|| self.last_step_before(position)),
         }
     }
 
@@ -167,6 +201,7 @@ impl<'a> Chains<'a> {
             step,
             before: None,
             is_luck: luck == Some(index),
+            goes_deeper: false,
         };
         Chain { outcome: outcome.clone(), links: steps.into_iter().enumerate().map(link).collect() }
     }
@@ -207,8 +242,42 @@ impl<'a> Chains<'a> {
                 let promise = record.last_of(step.node, step.event, promises);
                 promise.map(|promise| record.sent(promise.event, &[Kind::Promise])).unwrap_or_default()
             }
+            Fact::Stranded(_) => sent(&[Kind::Append, Kind::Accept, Kind::Proposal]),
             fact if fact.is_state() => Vec::new(),
             _ => Vec::from_iter(trigger(step)),
         }
     }
+}
+
+/// Whether a step takes a value up again, or has an outcome of its own that says why the value is lost.
+fn decides_fate(fact: &Fact, wanted: &Value) -> bool {
+    match fact {
+        Fact::Chosen { vote, .. } => vote.value == *wanted,
+        Fact::Committed { value, .. } | Fact::Inherits(value) => value == wanted,
+        Fact::Appends(entry) | Fact::Discards { entry, .. } => entry.value == *wanted,
+        _ => false,
+    }
+}
+
+/// Whether an outcome is of the kind, and about the node and the text, that an author has named.
+fn is_named(step: &Step, kind: OutcomeKind, why: &Why) -> bool {
+    let texts: Vec<&Value> = match (kind, &step.fact) {
+        (OutcomeKind::Chosen, Fact::Chosen { vote, .. }) => vec![&vote.value],
+        (OutcomeKind::Chosen, Fact::Committed { value, .. }) | (OutcomeKind::Loses, Fact::NotChosen(value)) => {
+            vec![value]
+        }
+        (OutcomeKind::Told, Fact::Answered { request, answer, .. }) => request.iter().chain(answer).collect(),
+        (OutcomeKind::Discards, Fact::Discards { entry, .. }) => vec![&entry.value],
+        (OutcomeKind::Waits, Fact::Waits { call, .. }) => vec![&call.request],
+        (OutcomeKind::Notified, Fact::Notified { path, .. }) => vec![path],
+        (OutcomeKind::Expires, Fact::Expires { client, .. }) => return why.node.is_none_or(|node| node == *client),
+        (OutcomeKind::Waits, Fact::NoQuorum { .. } | Fact::Undecided(_) | Fact::Unelected(_))
+        | (OutcomeKind::Leads, Fact::Elected { .. })
+        | (OutcomeKind::Loses, Fact::Loses(_))
+        | (OutcomeKind::Resigns, Fact::StepsDown(_))
+        | (OutcomeKind::Broken, Fact::Breaks { .. }) => Vec::new(),
+        _ => return false,
+    };
+    why.node.is_none_or(|node| node == step.node)
+        && why.text.as_ref().is_none_or(|wanted| texts.into_iter().any(|text| operation(text) == *wanted))
 }

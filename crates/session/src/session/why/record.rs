@@ -2,11 +2,13 @@
 
 use super::fact::{Fact, Step};
 use super::protocol;
+use super::requests::Requests;
 use crate::session::disposal::discard;
 use crate::session::history::commands::RunCommand;
 use crate::session::history::value_colors::ValueColors;
 use crate::session::{EventKind, EventView, RunHistory, SLICE_EVENTS, Slice, TraceView, WrittenView};
-use paxos_engine::node::{Kind, NodeId, Value};
+use paxos_engine::node::{Kind, NodeId, Quorums, Value};
+use paxos_engine::sim::{Command, Moment};
 use std::mem::take;
 use std::rc::Rc;
 
@@ -16,6 +18,7 @@ pub(super) struct Record<'a> {
     /// By id. Their ends may lie beyond the record's last event.
     pub messages: Vec<Rc<TraceView>>,
     pub commands: Vec<RunCommand<'a>>,
+    pub requests: Requests,
     /// For each event that has been read, the message that it delivers.
     deliveries: Vec<Option<u32>>,
     colors: ValueColors,
@@ -26,6 +29,7 @@ pub(super) struct Record<'a> {
 pub(in crate::session) struct Notes {
     steps: Vec<Step>,
     messages: Vec<Rc<TraceView>>,
+    requests: Requests,
     deliveries: Vec<Option<u32>>,
 }
 
@@ -49,7 +53,8 @@ impl Notes {
             _ => history.message(id),
         };
         let messages = (0..).zip(&other.messages[..history.sent_before(event_count)]).filter_map(message).collect();
-        *self = Self { steps, messages, deliveries: other.deliveries[..event_count].to_vec() };
+        let requests = other.requests.before(event_count);
+        *self = Self { steps, messages, requests, deliveries: other.deliveries[..event_count].to_vec() };
     }
 }
 
@@ -60,13 +65,14 @@ impl<'a> Record<'a> {
             steps: take(&mut notes.steps),
             messages: take(&mut notes.messages),
             commands: history.commands(),
+            requests: take(&mut notes.requests),
             deliveries: take(&mut notes.deliveries),
             colors: history.value_colors(),
         }
     }
 
     pub fn into_notes(self) -> Notes {
-        Notes { steps: self.steps, messages: self.messages, deliveries: self.deliveries }
+        Notes { steps: self.steps, messages: self.messages, requests: self.requests, deliveries: self.deliveries }
     }
 
     /// Reads on until it has this many events. Returns false if the slice ends first.
@@ -92,11 +98,22 @@ impl<'a> Record<'a> {
 
     /// Notes what happens to a node from outside.
     fn note_occasion(&mut self, index: usize, event: &EventView) {
+        if let EventKind::Rewired { healed, .. } = &event.what
+            && let Some((from, _)) = healed.first()
+        {
+            self.note(index, *from, Fact::Healed(healed.clone()));
+        }
         match (&event.what, event.node) {
             (EventKind::Rewired { command, cut, .. }, _) if let Some((from, _)) = cut.first() => {
                 self.note(index, *from, Fact::Cut { command: command.clone(), links: cut.clone() });
             }
             (EventKind::Broken(one, other), _) => self.note(index, *one, Fact::Severed(*other)),
+            (EventKind::Set(Command::SetLatency { link: Some(link), latency }), _) => {
+                self.note(index, link.from, Fact::LinkTakes(*link, *latency));
+            }
+            (EventKind::Set(Command::SetDisk { node: Some(node), ticks }), _) => {
+                self.note(index, *node, Fact::DiskTakes(*ticks));
+            }
             (EventKind::Altered(id), _) => {
                 let message = self.messages[*id as usize].name;
                 self.note(index, message.to, Fact::Forged(message));
@@ -105,6 +122,7 @@ impl<'a> Record<'a> {
             (EventKind::Restarted, Some(node)) => self.note(index, node, Fact::Restarts),
             (EventKind::Wiped, Some(node)) => self.note(index, node, Fact::Wiped),
             (EventKind::Paused(_), Some(node)) => self.note(index, node, Fact::Paused),
+            (EventKind::Woke, Some(node)) => self.note(index, node, Fact::Wakes),
             (EventKind::Proposed(value), Some(node)) if !event.reasons.iter().any(|it| it.refuses_request()) => {
                 self.note(index, node, Fact::Asks(value.clone()));
             }
@@ -122,6 +140,9 @@ impl<'a> Record<'a> {
         }
         if event.crashed_after.is_some() {
             self.note(index, node, Fact::Crashes);
+        }
+        if event.crashed_after.is_some() || matches!(event.what, EventKind::Crashed | EventKind::Wiped) {
+            self.requests.end_all(node, index);
         }
     }
 
@@ -172,6 +193,16 @@ impl<'a> Record<'a> {
         ids.filter(|id| kinds.contains(&self.messages[*id].name.label.kind)).map(|id| id as u32).collect()
     }
 
+    /// Returns the mistake that a node makes in an event.
+    pub fn mistake_at(&self, event: usize) -> Option<Step> {
+        self.at(event).iter().find(|step| matches!(step.fact, Fact::Errs(_))).cloned()
+    }
+
+    /// Returns the quorum sizes of the cluster as it starts.
+    pub fn quorums(&self) -> Quorums {
+        self.history.timeline.state_at(0, Moment::default()).quorums()
+    }
+
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         let nodes = self.history.nodes_at(0);
         nodes.into_iter().map(|node| node.id).filter(|id| !id.is_client())
@@ -196,6 +227,11 @@ pub(super) struct Reader<'r, 'a> {
 impl Reader<'_, '_> {
     pub fn note(&mut self, fact: Fact) {
         self.record.note(self.index, self.node, fact);
+    }
+
+    /// Notes what the event means for another node.
+    pub fn note_of(&mut self, node: NodeId, fact: Fact) {
+        self.record.note(self.index, node, fact);
     }
 
     /// Returns the node's last wanted step so far.

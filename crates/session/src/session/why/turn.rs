@@ -5,6 +5,7 @@ use super::record::operation;
 use super::{Chain, Chains, cut};
 use crate::session::edits::{Change, Ghost};
 use paxos_engine::node::{NodeId, Value};
+use std::mem::discriminant;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Turn {
@@ -29,29 +30,38 @@ impl Chains<'_> {
             }
             Change::NotChosen(was) => {
                 replaced = old_outcomes.iter().find(|step| chooses(&step.fact, was));
-                find(&|it| {
-                    *it == Fact::Undecided || matches!(it, Fact::Discards(entry) if operation(&entry.value) == *was)
-                })
+                find(&|fact| fails(fact, was))
             }
             Change::OtherAnswer { client, .. } | Change::AlsoAnswered(client) => {
                 let answer = |step: &Step| matches!(step.fact, Fact::Answered { .. }) && step.node == *client;
-                first_difference(&old_outcomes, &outcomes, answer, |old, new| old.fact == new.fact).1
+                first_difference(&old_outcomes, &outcomes, answer, is_alike).1
+            }
+            Change::Unanswered(client) => {
+                outcomes.iter().find(|step| step.node == *client && matches!(step.fact, Fact::Waits { .. }))
             }
             Change::OtherLeader { .. } | Change::AlsoLeads(_) | Change::NoLeader(_) => {
                 let election = |step: &Step| matches!(step.fact, Fact::Elected { .. });
                 let (was, now) = first_difference(&old_outcomes, &outcomes, election, |old, new| old.node == new.node);
                 replaced = was;
-                now.or_else(|| find(&|fact| matches!(fact, Fact::Unelected(_))))
+                now.or_else(|| {
+                    find(&|fact| matches!(fact, Fact::Unelected(_) | Fact::NoQuorum { .. } | Fact::Loses(_)))
+                })
             }
             _ => None,
         };
         let ghost = replaced.map(|step| old.ghost(step));
-        let edit = self.edit_since(old);
-        let Some(outcome) = outcome else { return Some(Turn { chain: self.chain(&edit?), ghost }) };
+        let edits = self.edits_since(old);
+        let since = edits.first().map_or(0, |edit| edit.event);
+        let is_new = |step: &&Step| step.event >= since && !old_outcomes.iter().any(|known| is_alike(known, step));
+        // An edit that mends a run may leave nothing new, and then the last outcome shows that all is well.
+        let last = || outcomes.last().filter(|step| step.event >= since && matches!(change, Change::Mends(_)));
+        let Some(outcome) = outcome.or_else(|| outcomes.iter().find(is_new)).or_else(last) else {
+            return Some(Turn { chain: self.chain(edits.first()?), ghost });
+        };
         let mut grounds = cut::grounds(outcome, &self.record);
         grounds.sort_by_key(|step| step.event);
         let other = grounds.into_iter().find_map(|step| Some((self.other_verdict(&step, old)?, step)));
-        let required = edit.into_iter().chain(other.iter().map(|(_, step)| step.clone())).collect();
+        let required = edits.into_iter().chain(other.iter().map(|(_, step)| step.clone())).collect();
         let mut chain = self.chain_through(required, outcome);
         if let Some((before, step)) = other
             && let Some(link) = chain.links.iter_mut().find(|link| link.step == step)
@@ -78,9 +88,9 @@ impl Chains<'_> {
         Some(Turn { chain: self.chain_from_edit(old, now), ghost })
     }
 
-    /// Explains an outcome, and includes the command that this run has and the `old` one lacks.
+    /// Explains an outcome, and includes the commands that this run has and the `old` one lacks.
     pub(in crate::session) fn chain_from_edit(&self, old: &Chains<'_>, outcome: &Step) -> Chain {
-        self.chain_through(Vec::from_iter(self.edit_since(old).filter(|edit| edit.event <= outcome.event)), outcome)
+        self.chain_through(self.edits_since(old), outcome)
     }
 
     /// Returns the old run's answer to the same question, if it differs. Two steps answer the same question if they
@@ -93,17 +103,40 @@ impl Chains<'_> {
         (decision(&before.fact)?.1 != verdict).then(|| before.clone())
     }
 
-    /// Returns the step of the command that this run has, and the old one lacks.
-    fn edit_since(&self, old: &Chains<'_>) -> Option<Step> {
+    /// Returns a step for each command that this run has, and the old one lacks.
+    fn edits_since(&self, old: &Chains<'_>) -> Vec<Step> {
         let record = &self.record;
+        let Some(end) = record.last_event() else { return Vec::new() };
         let tick = |of: &Chains<'_>, event: usize| of.record.history.moments()[event].tick;
-        let edit = record.commands.iter().find(|it| {
-            let same = old.record.commands.iter().filter(|known| known.command == it.command);
-            same.map(|known| tick(old, known.event)).all(|at| it.message.is_none() && at != tick(self, it.event))
-        })?;
-        let Some(id) = edit.message else { return record.at(edit.event).first().cloned() };
-        let end = record.last_event().filter(|_| (id as usize) < record.messages.len())?;
-        record.delay(id, end).or_else(|| record.loss(id, end))
+        let mut steps: Vec<Step> = Vec::new();
+        for edit in &record.commands {
+            let mut same = old.record.commands.iter().filter(|known| known.command == edit.command);
+            if same.any(|known| edit.message.is_some() || tick(old, known.event) == tick(self, edit.event)) {
+                continue;
+            }
+            let step = match edit.message {
+                Some(id) if (id as usize) < record.messages.len() => {
+                    record.delay(id, end).or_else(|| record.loss(id, end))
+                }
+                Some(_) => None,
+                // A partition first heals the links that an earlier one has cut.
+                None => record
+                    .at(edit.event)
+                    .iter()
+                    .find(|it| !matches!(it.fact, Fact::Healed(_)))
+                    .or(record.at(edit.event).first())
+                    .cloned(),
+            };
+            let Some(step) = step else { continue };
+            // A crash and a restart in one tick are one edit.
+            let is_its_crash = |last: &mut Step| {
+                (last.node, &last.fact, &step.fact) == (step.node, &Fact::Crashes, &Fact::Restarts)
+                    && tick(self, last.event) == tick(self, step.event)
+            };
+            steps.pop_if(is_its_crash);
+            steps.push(step);
+        }
+        steps
     }
 
     fn ghost(&self, step: &Step) -> Ghost {
@@ -141,6 +174,30 @@ fn decision(fact: &Fact) -> Option<(Question, Verdict<'_>)> {
         Fact::Denies { ballot, .. } => (Question::WhetherToVoteFor(ballot.node), Verdict::Denies),
         _ => return None,
     })
+}
+
+/// Whether two outcomes say the same, apart from ticks, ballots and the servers that took part.
+fn is_alike(old: &Step, new: &Step) -> bool {
+    match (&old.fact, &new.fact) {
+        (Fact::Answered { request, answer, .. }, Fact::Answered { request: same, answer: equal, .. }) => {
+            (old.node, request, answer) == (new.node, same, equal)
+        }
+        (Fact::Chosen { vote, .. }, new) => chooses(new, &vote.value),
+        (Fact::Committed { value, .. }, new) => chooses(new, &operation(value)),
+        (was, now) => old.node == new.node && discriminant(was) == discriminant(now),
+    }
+}
+
+/// Whether an outcome says why a value is not chosen.
+fn fails(fact: &Fact, wanted: &Value) -> bool {
+    match fact {
+        Fact::Undecided(_) => true,
+        Fact::NotChosen(value) => operation(value) == *wanted,
+        Fact::Discards { entry, .. } => operation(&entry.value) == *wanted,
+        Fact::Waits { call, .. } => call.request == *wanted,
+        Fact::Answered { request, .. } => request.as_ref() == Some(wanted),
+        _ => false,
+    }
 }
 
 fn chooses(fact: &Fact, wanted: &Value) -> bool {

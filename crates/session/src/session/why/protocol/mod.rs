@@ -7,7 +7,9 @@ mod synod;
 mod zab;
 mod zookeeper;
 
+use super::ballots::Exchange;
 use super::fact::{Fact, Step};
+use super::faults::merge_crashes;
 use super::record::{Reader, Record};
 use paxos_protocols::with_protocol;
 
@@ -33,7 +35,9 @@ pub(super) fn endings(record: &Record<'_>, end: usize) -> Vec<Step> {
 pub(super) fn grounds(step: &Step, record: &Record<'_>) -> Vec<Step> {
     match &step.fact {
         Fact::Mishap { .. } => Vec::from_iter(record.cause_of_loss(step)),
-        Fact::Breaks { rival, .. } => grounds_of_breach(step, rival.is_some(), record),
+        Fact::Breaks { rival, .. } => record.grounds_of_breach(step, rival.is_some()),
+        Fact::Waits { .. } | Fact::NoQuorum { .. } => merge_crashes(record.grounds_of_standstill(step)),
+        _ if let Some(grounds) = record.grounds_in_reign(step) => grounds,
         Fact::LeadsWithout { ballot, .. } => {
             let election =
                 record.last(step.event, |it| matches!(it, Fact::Elected { ballot: own, .. } if own == ballot));
@@ -43,46 +47,14 @@ pub(super) fn grounds(step: &Step, record: &Record<'_>) -> Vec<Step> {
     }
 }
 
-/// A violation rests on what its event decides, on the earlier decision that this contradicts, and on the last fault
-/// that the protocol does not tolerate.
-fn grounds_of_breach(breach: &Step, has_rival: bool, record: &Record<'_>) -> Vec<Step> {
-    let event = breach.event;
-    let is_decision = |fact: &Fact| matches!(fact, Fact::Chosen { .. } | Fact::Committed { .. });
-    let decides = |step: &&Step| {
-        let tells =
-            matches!(step.fact, Fact::Answered { .. } | Fact::Reads { .. } | Fact::Elected { .. } | Fact::Discards(_));
-        tells || is_decision(&step.fact) || matches!(step.fact, Fact::Votes(_) | Fact::Saves(_))
-    };
-    let last = record.at(event).iter().rfind(decides);
-    let is_untolerated = |fact: &Fact| matches!(fact, Fact::Forgets { .. } | Fact::Errs(_) | Fact::Forged(_));
-    let fault = record.last(event, is_untolerated).or_else(|| record.last(event, |fact| *fact == Fact::Wiped));
-    let mut all = Vec::from_iter(fault);
-    all.extend(last.and_then(|last| contradicted(last, record)));
-    match last {
-        // The violation's own sentence says this much.
-        Some(last) if has_rival || matches!(last.fact, Fact::Answered { .. }) => all.extend(grounds(last, record)),
-        last => all.extend(last.cloned()),
+/// Returns what has failed to happen in a log. `exchange` is that of its elections, if they have ballots.
+fn endings_of_log(record: &Record<'_>, exchange: Option<Exchange>, end: usize) -> Vec<Step> {
+    let mut endings = record.old_leaders(end);
+    let standstills = record.standstills(end);
+    // Without a quorum, it is no news that elections fail.
+    if !standstills.iter().any(|step| matches!(step.fact, Fact::NoQuorum { .. })) {
+        endings.extend(exchange.and_then(|exchange| record.failed_election(exchange, end)));
     }
-    all
-}
-
-/// Returns the earlier decision that a step contradicts.
-fn contradicted(step: &Step, record: &Record<'_>) -> Option<Step> {
-    record
-        .until(step.event)
-        .iter()
-        .find(|earlier| match (&step.fact, &earlier.fact) {
-            (Fact::Chosen { vote, .. } | Fact::Votes(vote), Fact::Chosen { vote: first, .. }) => {
-                vote.value != first.value
-            }
-            (Fact::Committed { slot, value, .. }, Fact::Committed { slot: same, value: first, .. }) => {
-                slot == same && value != first
-            }
-            (Fact::Discards(entry), Fact::Committed { value, .. }) => entry.value == *value,
-            (Fact::Elected { ballot, .. }, Fact::Elected { ballot: first, .. }) => {
-                ballot.round == first.round && ballot.node != first.node
-            }
-            _ => false,
-        })
-        .cloned()
+    endings.extend(standstills);
+    endings
 }

@@ -1,11 +1,12 @@
 //! What the steps of Raft rest on.
 
-use super::Causes;
+use super::{Causes, endings_of_log};
 use crate::session::why::ballots::Exchange;
-use crate::session::why::fact::{Entry, Fact, Objection, Step};
+use crate::session::why::data::changes_of_keys;
+use crate::session::why::fact::{Abdication, Entry, Fact, Objection, Step};
 use crate::session::why::record::{Reader, Record};
 use crate::session::{ReasonView, TraceView, WrittenView};
-use paxos_engine::node::{Ballot, Kind, NodeId, Slot};
+use paxos_engine::node::{Ballot, Kind, NodeId, Slot, Variant};
 use paxos_protocols::raft::{Campaign, Denial, ElectionReason, LogReason, Raft, Reason, RequestReason};
 
 const VOTES: Exchange = Exchange { request: Kind::RequestVote, reply: Kind::Vote };
@@ -34,7 +35,7 @@ impl Causes for Raft {
                 reader.note(Fact::Stores(entry));
             }
         }
-        reader.note_commits();
+        reader.note_commits(changes_of_keys);
     }
 
     fn grounds(step: &Step, record: &Record<'_>) -> Vec<Step> {
@@ -55,7 +56,7 @@ impl Causes for Raft {
             Fact::GrantsDespite { ballot, .. } => {
                 let newest = record.last(event, |it| matches!(it, Fact::Appends(entry) if entry.round < ballot.round));
                 let Some(Step { fact: Fact::Appends(entry), .. }) = newest else { return Vec::new() };
-                Vec::from_iter(record.missed_entry(step.node, &entry, event))
+                record.mistake_at(event).into_iter().chain(record.missed_entry(step.node, &entry, event)).collect()
             }
             Fact::Grants(ballot) => Vec::from_iter(
                 record.last(event, |it| matches!(it, Fact::Campaigns { ballot: own, .. } if own == ballot)),
@@ -65,7 +66,7 @@ impl Causes for Raft {
     }
 
     fn endings(record: &Record<'_>, end: usize) -> Vec<Step> {
-        record.old_leaders(end).into_iter().chain(record.failed_election(VOTES, end)).collect()
+        endings_of_log(record, Some(VOTES), end)
     }
 }
 
@@ -76,7 +77,10 @@ fn entry_at(record: &Record<'_>, node: NodeId, slot: Slot, event: usize) -> Opti
 fn read_reason(reason: &Reason, reader: &mut Reader<'_, '_>) {
     match reason {
         Reason::Election(reason) => read_election(reason, reader),
-        Reason::Log(LogReason::Truncates { slot, .. }) => reader.note_discarded(|entry| entry.index >= *slot),
+        Reason::Log(LogReason::Truncates { slot, .. }) => {
+            let is_mistake = reader.event.reasons.contains(&ReasonView::Raft(Reason::Mistake(Variant::TruncateAlways)));
+            reader.note_discarded(is_mistake, |entry| entry.index >= *slot);
+        }
         Reason::Log(LogReason::InstalledSnapshot { .. }) => reader.note(Fact::Installs),
         Reason::Log(LogReason::CannotCommit { slot }) => {
             if let Some(entry) = entry_at(reader.record, reader.node, *slot, reader.index) {
@@ -84,7 +88,7 @@ fn read_reason(reason: &Reason, reader: &mut Reader<'_, '_>) {
             }
         }
         Reason::Request(command, RequestReason::Reads { commit, .. }) => {
-            reader.note_read(command.client, command.operation.as_str(), *commit);
+            reader.note_read_of_key(command.client, &command.operation, *commit);
         }
         Reason::Client(reason) => reader.note_client(reason),
         Reason::Mistake(variant) => reader.note(Fact::Errs(*variant)),
@@ -94,9 +98,19 @@ fn read_reason(reason: &Reason, reader: &mut Reader<'_, '_>) {
 
 fn read_election(reason: &ElectionReason, reader: &mut Reader<'_, '_>) {
     match *reason {
-        ElectionReason::Campaigns { ballot, campaign: Campaign::Election | Campaign::Transfer } => {
-            reader.note(Fact::Campaigns { ballot, has_timed_out: reader.has_timed_out() });
+        ElectionReason::Campaigns { ballot, campaign: campaign @ (Campaign::Election | Campaign::Transfer) } => {
+            let is_of_election = |fact: &Fact| matches!(fact, Fact::Polls { .. } | Fact::Campaigns { .. });
+            let has_polled =
+                reader.last(is_of_election).is_some_and(|it| it.fact == Fact::Polls { has_timed_out: true });
+            let has_timed_out = reader.has_timed_out() || has_polled && campaign == Campaign::Election;
+            reader.note(Fact::Campaigns { ballot, has_timed_out });
         }
+        ElectionReason::Campaigns { .. } => reader.note(Fact::Polls { has_timed_out: reader.has_timed_out() }),
+        ElectionReason::AdoptsTerm { term, led: true } => reader.note(Fact::StepsDown(Abdication::Outranked(term))),
+        ElectionReason::ChecksQuorum { have, need } if have < need => {
+            reader.note(Fact::StepsDown(Abdication::NoQuorum))
+        }
+        ElectionReason::Resigns => reader.note(Fact::StepsDown(Abdication::Removed)),
         ElectionReason::Grants { ballot, is_pre_vote: false } => reader.note(Fact::Grants(ballot)),
         ElectionReason::Denies { ballot, is_pre_vote: false, why } => {
             let objection = match why {
@@ -107,7 +121,7 @@ fn read_election(reason: &ElectionReason, reader: &mut Reader<'_, '_>) {
             reader.note(Fact::Denies { ballot, objection });
         }
         ElectionReason::Leads { ballot, .. } => {
-            reader.note(Fact::Elected { ballot, voters: supporters(reader, ballot) });
+            reader.note_election(ballot, supporters(reader, ballot));
             reader.note_inherited();
         }
         _ => {}

@@ -2,7 +2,7 @@
 //! saves.
 
 use super::Causes;
-use crate::session::why::fact::{Fact, Step};
+use crate::session::why::fact::{Fact, Meaning, Step};
 use crate::session::why::record::{Reader, Record};
 use crate::session::{EventKind, ReasonView};
 use paxos_engine::node::Ballot;
@@ -28,12 +28,17 @@ impl Causes for ScriptNode {
                     let asked = reader.last(|fact| matches!(fact, Fact::Asks(_)));
                     let request =
                         asked.and_then(|it| if let Fact::Asks(request) = it.fact { Some(request) } else { None });
-                    reader.note(Fact::Answered { request, answer: answer.clone() });
+                    reader.note(Fact::Answered {
+                        request,
+                        answer: answer.clone(),
+                        call: None,
+                        meaning: Meaning::Plain,
+                    });
                 }
                 _ => {}
             }
         }
-        reader.note_commits();
+        reader.note_commits(|_| Vec::new());
     }
 
     fn grounds(step: &Step, record: &Record<'_>) -> Vec<Step> {

@@ -1,12 +1,15 @@
 //! What the steps of single-decree Paxos rest on.
 
 use super::Causes;
+use crate::session::history::commands::RunCommand;
 use crate::session::why::ballots::{Exchange, PROMISES};
-use crate::session::why::fact::{Entry, Fact, Step};
+use crate::session::why::fact::{Entry, Fact, Shortage, Step, Unit};
+use crate::session::why::faults::distinct;
 use crate::session::why::record::{Reader, Record};
 use crate::session::{EventKind, ReasonView, TraceView, WrittenView};
 use paxos_engine::node::{Ballot, Kind, NodeId, Value, Vote};
-use paxos_protocols::synod::{BallotCause, Reason, Synod};
+use paxos_engine::sim::Command;
+use paxos_protocols::synod::{BallotCause, Mistake, Reason, Synod};
 
 const VOTES: Exchange = Exchange { request: Kind::Accept, reply: Kind::Accepted };
 /// A run without a choice is explained by this many of its last ballots.
@@ -25,12 +28,22 @@ impl Causes for Synod {
             {
                 reader.note(fact);
             }
+            if let ReasonView::Synod(Reason::Mistake(Mistake::Proposes { vote, forced: (reporter, forced), .. })) =
+                reason
+            {
+                reader.note(Fact::Misproposes {
+                    vote: vote.clone(),
+                    reporter: *reporter,
+                    reported: forced.value.clone(),
+                });
+            }
         }
         for (slot, vote) in &reader.event.newly_chosen {
             let wanted = match proposal(reader.record, vote.ballot, reader.index).map(|step| step.fact) {
                 Some(Fact::Adopts { wants, reported, .. }) if reported.value == vote.value => Some(wants),
                 _ => None,
             };
+            note_rivals(&vote.value, reader);
             let voters = reader.record.history.first_voters(*slot, vote);
             reader.note(Fact::Chosen { vote: vote.clone(), voters, wanted: wanted.filter(|it| *it != vote.value) });
         }
@@ -42,9 +55,19 @@ impl Causes for Synod {
             Fact::Chosen { vote, .. } => grounds_of_choice(step, vote, record),
             Fact::Votes(vote) => Vec::from_iter(proposal(record, vote.ballot, event)),
             Fact::IsFree { vote, promised_by } => grounds_of_freedom(step, vote, promised_by, record),
-            Fact::Adopts { ballot, reporter, reported, .. } => {
+            Fact::Misproposes { vote, reporter, .. } => {
+                record.mistake_at(event).into_iter().chain(promise(record, *reporter, vote.ballot, event)).collect()
+            }
+            Fact::NotChosen(value) => grounds_of_defeat(step, value, record),
+            Fact::Adopts { ballot, reporter, reported, outranked, .. } => {
                 let mut grounds = unheard(record, *ballot, &reported.value, Some(reported.ballot), event);
-                grounds.extend(promise(record, *reporter, *ballot, event).filter(|it| it.node != step.node));
+                let report = promise(record, *reporter, *ballot, event);
+                if outranked.is_some() {
+                    let reports_lower = Fact::Promises { ballot: *ballot, reports: outranked.clone() };
+                    grounds.extend(report.into_iter().chain(record.last(event, |fact| *fact == reports_lower)));
+                    return grounds;
+                }
+                grounds.extend(report.filter(|it| it.node != step.node));
                 grounds.extend(record.last_of(*reporter, event, |fact| *fact == Fact::Votes(reported.clone())));
                 grounds.extend(beginning(record, *ballot, event));
                 grounds
@@ -59,7 +82,7 @@ impl Causes for Synod {
             Fact::Unheard { ballot, .. } => {
                 Vec::from_iter(record.unanswered(step.node, *ballot, PROMISES, event).filter(|it| !it.is_lateness()))
             }
-            Fact::Undecided => obstacles_of_last_ballots(record, event),
+            Fact::Undecided(_) => obstacles_of_last_ballots(record, event),
             Fact::Unknown(_) => {
                 let choice = record.last(event, |fact| matches!(fact, Fact::Chosen { .. }));
                 lost_votes(record, event).into_iter().chain(choice).collect()
@@ -76,7 +99,10 @@ impl Causes for Synod {
                 (is_unknown && !lost_votes(record, end).is_empty())
                     .then(|| at_end(vote.ballot.node, Fact::Unknown(vote.value)))
             }
-            _ => obstacles_of_last_ballots(record, end).first().map(|last| at_end(last.node, Fact::Undecided)),
+            _ => {
+                let first = obstacles_of_last_ballots(record, end).into_iter().next();
+                first.map(|obstacle| at_end(obstacle.node, Fact::Undecided(shortage(record, end))))
+            }
         };
         Vec::from_iter(ending)
     }
@@ -122,6 +148,58 @@ fn fact_of(reason: &Reason, reader: &Reader<'_, '_>) -> Option<Fact> {
     })
 }
 
+/// Notes each other value that a proposer has wanted so far, unless an earlier choice has done so.
+fn note_rivals(chosen: &Value, reader: &mut Reader<'_, '_>) {
+    let mut rivals: Vec<(NodeId, Value)> = Vec::new();
+    let mut known = vec![chosen.clone()];
+    for step in &reader.record.steps {
+        match &step.fact {
+            Fact::Begins { wants, .. } if rivals.iter().all(|(_, value)| value != wants) => {
+                rivals.push((step.node, wants.clone()))
+            }
+            Fact::NotChosen(value) | Fact::Chosen { vote: Vote { value, .. }, .. } => known.push(value.clone()),
+            _ => {}
+        }
+    }
+    for (proposer, value) in rivals.into_iter().filter(|(_, value)| !known.contains(value)) {
+        reader.note_of(proposer, Fact::NotChosen(value));
+    }
+}
+
+/// A value loses because its proposer has to take another one, or because its ballot is stopped or overtaken.
+fn grounds_of_defeat(step: &Step, value: &Value, record: &Record<'_>) -> Vec<Step> {
+    let event = step.event;
+    let begun = record.last_of(step.node, event, |fact| matches!(fact, Fact::Begins { wants, .. } if wants == value));
+    let Some(Step { fact: Fact::Begins { ballot, .. }, .. }) = begun else { return Vec::new() };
+    let proposed = proposal(record, ballot, event);
+    if proposed.as_ref().and_then(|it| proposed_vote(&it.fact)).is_some_and(|vote| vote.value != *value) {
+        return Vec::from_iter(proposed);
+    }
+    let mut grounds = distinct(obstacles(record, ballot, event).iter().map(|obstacle| record.root(obstacle)));
+    grounds.extend(record.last(event, |fact| matches!(fact, Fact::Chosen { .. })));
+    grounds.extend(proposed.or(begun));
+    grounds
+}
+
+/// Returns what the last ballot that has met an obstacle lacks.
+fn shortage(record: &Record<'_>, end: usize) -> Option<(Ballot, Shortage)> {
+    let ballot = last_ballots(record, end).find(|ballot| !obstacles(record, *ballot, end).is_empty())?;
+    let (unit, mut servers, need) = if proposal(record, ballot, end).is_some() {
+        let voters = votes(record, end).filter(|(_, vote)| vote.ballot == ballot).map(|(voter, _)| voter);
+        (Unit::Votes, voters.collect(), record.quorums().phase2)
+    } else {
+        let is_promise =
+            |trace: &TraceView| trace.name.label.kind == Kind::Promise && trace.name.label.ballot == ballot;
+        let mut heard = record.senders(0..=end, is_promise);
+        heard.extend(promise(record, ballot.node, ballot, end).map(|own| own.node));
+        (Unit::Promises, heard, record.quorums().phase1)
+    };
+    servers.sort_unstable();
+    servers.dedup();
+    let shortage = Shortage { unit, have: servers.len(), need: need.into() };
+    (shortage.have < shortage.need).then_some((ballot, shortage))
+}
+
 /// Compares what a server finds on its disk with what it last promised and voted for.
 fn forgotten(reader: &Reader<'_, '_>) -> Option<Fact> {
     let state = reader.record.history.nodes_at(reader.index + 1).swap_remove(reader.node.index());
@@ -148,7 +226,7 @@ fn promise(record: &Record<'_>, server: NodeId, ballot: Ballot, event: usize) ->
 
 fn proposed_vote(fact: &Fact) -> Option<Vote> {
     match fact {
-        Fact::IsFree { vote, .. } => Some(vote.clone()),
+        Fact::IsFree { vote, .. } | Fact::Misproposes { vote, .. } => Some(vote.clone()),
         Fact::Adopts { ballot, reported, .. } => Some(Vote { ballot: *ballot, value: reported.value.clone() }),
         _ => None,
     }
@@ -172,13 +250,13 @@ fn grounds_of_choice(choice: &Step, vote: &Vote, record: &Record<'_>) -> Vec<Ste
     grounds.extend(proposal(record, vote.ballot, event));
     // A rival with votes shows in what the proposer heard. One without votes would not show at all.
     let has_no_votes = |value: &Value| votes(record, event).all(|(_, vote)| vote.value != *value);
-    let is_rival =
-        |fact: &Fact| matches!(fact, Fact::Begins { wants, .. } if *wants != vote.value && has_no_votes(wants));
-    if let Some(Step { fact: Fact::Begins { ballot, .. }, .. }) = record.last(event, is_rival)
-        && ballot != vote.ballot
-    {
-        grounds.extend(obstacles(record, ballot, event));
-    }
+    let is_rival = |ballot: &Ballot| {
+        let begun = beginning(record, *ballot, event).map(|step| step.fact);
+        matches!(&begun, Some(Fact::Begins { wants, .. }) if *wants != vote.value && has_no_votes(wants))
+    };
+    let rivals = ballots(record, event).filter(|ballot| *ballot != vote.ballot).filter(is_rival).take(LAST_BALLOTS);
+    grounds.extend(rivals.map(|ballot| obstacles(record, ballot, event)).find(|it| !it.is_empty()).unwrap_or_default());
+    grounds.extend(absent_proposers(record, event, |value| *value != vote.value && has_no_votes(value)));
     grounds
 }
 
@@ -252,18 +330,38 @@ fn obstacles(record: &Record<'_>, ballot: Ballot, event: usize) -> Vec<Step> {
         record.obstacles(ballot, if proposal(record, ballot, event).is_some() { VOTES } else { PROMISES }, event);
     // A vote counts even if its message is lost.
     all.retain(|step| !matches!(step.fact, Fact::Mishap { message, .. } if message.label.kind == Kind::Accepted));
+    // A proposer that crashes forgets its ballot, and one that is paused cannot go on with it.
+    let since = beginning(record, ballot, event).map_or(event, |it| it.event);
+    let stops = |it: &&Step| it.node == ballot.node && matches!(it.fact, Fact::Crashes | Fact::Wiped | Fact::Paused);
+    all.extend(record.between(since, event).find(stops).cloned());
     all
 }
 
-fn obstacles_of_last_ballots(record: &Record<'_>, end: usize) -> Vec<Step> {
+/// Iterates over the ballots that have begun, the last one first.
+fn ballots(record: &Record<'_>, end: usize) -> impl Iterator<Item = Ballot> {
     let begun = |step: &Step| if let Fact::Begins { ballot, .. } = step.fact { Some(ballot) } else { None };
-    let ballots = record.until(end).iter().rev().filter_map(begun).take(LAST_BALLOTS);
-    let mut all: Vec<Step> = ballots.flat_map(|ballot| obstacles(record, ballot, end)).collect();
+    record.until(end).iter().rev().filter_map(begun)
+}
+
+fn last_ballots(record: &Record<'_>, end: usize) -> impl Iterator<Item = Ballot> {
+    ballots(record, end).take(LAST_BALLOTS)
+}
+
+/// Returns the crash or pause of each server that could not take a request for a wanted value.
+fn absent_proposers(record: &Record<'_>, end: usize, is_wanted: impl Fn(&Value) -> bool) -> Vec<Step> {
+    let absence = |request: &RunCommand<'_>| match request.command {
+        Command::Propose { node, value, .. } if request.event <= end && is_wanted(value) => {
+            record.outages(request.event).of(*node).cloned()
+        }
+        _ => None,
+    };
+    record.commands.iter().filter_map(absence).collect()
+}
+
+fn obstacles_of_last_ballots(record: &Record<'_>, end: usize) -> Vec<Step> {
+    let all = last_ballots(record, end).flat_map(|ballot| obstacles(record, ballot, end));
     // A server that is down misses every ballot, and its crash says so once.
-    for step in &mut all {
-        *step = record.cause_of_loss(step).unwrap_or_else(|| step.clone());
-    }
-    all
+    distinct(all.map(|obstacle| record.root(&obstacle)).chain(absent_proposers(record, end, |_| true)))
 }
 
 fn lost_votes(record: &Record<'_>, end: usize) -> Vec<Step> {

@@ -1,6 +1,6 @@
 //! Names the rule that a chain shows at work, and the lesson that teaches it.
 
-use super::chain::ChainWriter;
+use super::ChainWriter;
 use crate::i18n::protocol::{Names, Reign};
 use crate::i18n::rules::{self, ProtocolRule};
 use paxos_engine::node::Quorums;
@@ -52,20 +52,35 @@ impl ChainWriter {
             Fact::GrantsDespite { .. } if reign == Reign::Term => (Point, &rules::OWN_TERM),
             Fact::Unknown(_) => (Point, &rules::CHOSEN_UNKNOWN),
             Fact::StillLeads(_) => (Point, &rules::TWO_LEADERS),
-            Fact::MissesExpiry | Fact::Expires(_) => (Point, &rules::EXPIRY),
+            Fact::MissesExpiry => (Point, &rules::EXPIRY),
+            Fact::Expires { .. } => (Conflict, &rules::EPHEMERAL),
+            Fact::Waits { shortage: Some(_), .. } | Fact::NoQuorum { .. } => (Point, &rules::MAJORITY),
             Fact::Reads { missed: Some(_), .. } if reign == Reign::Epoch => (Point, &rules::LOCAL_READ),
-            Fact::Refuses { .. } if *outcome == Fact::Undecided => (Conflict, &rules::DUEL),
+            Fact::Refuses { .. } if matches!(outcome, Fact::Undecided(_)) => (Conflict, &rules::DUEL),
+            Fact::Undecided(Some(_)) => (Course, &rules::MAJORITY),
+            Fact::Inherits(_) if reign == Reign::Term => (Conflict, &rules::OWN_TERM),
+            Fact::Inherits(_) if reign == Reign::Ballot => (Conflict, &rules::ADOPT),
             Fact::Adopts { .. } => (Conflict, &rules::ADOPT),
             Fact::Unheard { .. } | Fact::Scattered { .. } => (Conflict, &rules::CHOSEN),
             Fact::Denies { objection: Objection::OlderLog { .. }, .. } => (Conflict, &rules::UP_TO_DATE),
             Fact::Denies { objection: Objection::VotedFor(_), .. } => (Conflict, &rules::ONE_VOTE),
-            Fact::Discards(_) => (Conflict, by_reign(&rules::KEEPS_CHOSEN, &rules::KEEPS_COMMITTED, &rules::TRUNCATES)),
-            Fact::Disconnected(_) => (Conflict, &rules::CONNECTION_LOSS),
+            Fact::Discards { .. } => {
+                (Conflict, by_reign(&rules::KEEPS_CHOSEN, &rules::KEEPS_COMMITTED, &rules::TRUNCATES))
+            }
+            Fact::Disconnected(_) if !is_about_read(outcome) => (Conflict, &rules::CONNECTION_LOSS),
             Fact::Prefers { is_newer: true, .. } => (Conflict, &rules::NEWEST_HISTORY),
             Fact::Chosen { .. } => (Course, &rules::CHOSEN),
             Fact::Elected { .. } => (Course, by_reign(&rules::LEADS_BALLOT, &rules::LEADS_TERM, &rules::LEADS_EPOCH)),
-            Fact::Committed { .. } => (Course, by_reign(&rules::CHOSEN, &rules::OWN_TERM, &rules::COMMITS_WRITE)),
+            Fact::Committed { .. } | Fact::Follows { .. } => {
+                (Course, by_reign(&rules::CHOSEN, &rules::COMMITS_ENTRY, &rules::COMMITS_WRITE))
+            }
             _ => return None,
         })
     }
+}
+
+/// A read changes nothing, so it does not matter whether it has happened.
+fn is_about_read(outcome: &Fact) -> bool {
+    let Fact::Answered { request: Some(request), .. } = outcome else { return false };
+    ["get", "ls", "stat", "sync"].iter().any(|verb| request.as_str().starts_with(verb))
 }

@@ -1,9 +1,17 @@
 //! Puts the steps of a chain into words. Values are in quotation marks.
 
+mod clients;
+mod heading;
+mod rule;
+
+pub use heading::Heading;
+pub use rule::Rule;
+
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::Lang;
-use crate::i18n::chain::{ElectionSteps, FaultSteps, LogSteps, OutcomeWords, ReignWords, VerdictSteps, VotingSteps};
-use crate::i18n::code::CodeWords;
+use crate::i18n::chain::{
+    ChainLabels, ElectionSteps, FaultSteps, LogSteps, ReignWords, ShortageWords, VerdictSteps, VotingSteps,
+};
 use crate::i18n::fill::fill;
 use crate::i18n::flow::PreviewWords;
 use crate::i18n::lab::variant_name;
@@ -14,7 +22,7 @@ use paxos_engine::sim::{Command, LossCause, MessageName};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::log::LogEntry;
 use paxos_protocols::with_protocol;
-use paxos_session::why::{Fact, Mishap, Objection, Step};
+use paxos_session::why::{Abdication, Fact, Mishap, Objection, Shortage, Step, Unit};
 use std::fmt::Display;
 
 const MAX_VALUE_CELLS: usize = 48;
@@ -26,12 +34,6 @@ const MAX_LISTED_NODES: usize = 4;
 pub struct ChainWriter {
     pub protocol: ProtocolName,
     pub lang: Lang,
-}
-
-/// The two ways to name an outcome.
-pub struct Heading {
-    pub title: String,
-    pub question: String,
 }
 
 /// A template with the values that are known so far.
@@ -54,6 +56,9 @@ impl Text {
 
 impl ChainWriter {
     pub fn sentence(self, step: &Step) -> String {
+        if matches!(step.fact, Fact::Waits { .. } | Fact::NoQuorum { .. }) {
+            return fill(ChainLabels::of(self.lang).outcome, &[("title", &self.heading(step).title)]);
+        }
         let text = (self.of_fault(step))
             .or_else(|| self.of_voting(step))
             .or_else(|| self.of_election(step))
@@ -77,37 +82,6 @@ impl ChainWriter {
         text.filled(text.template)
     }
 
-    pub fn heading(self, step: &Step) -> Heading {
-        let words = OutcomeWords::of(self.lang);
-        let heading = |title: Text, question| {
-            let title = title.with("node", step.node).with("chosen", self.chosen_word());
-            Heading { title: title.filled(title.template), question: title.filled(question) }
-        };
-        match &step.fact {
-            Fact::Chosen { vote, wanted: Some(own), .. } => {
-                let title = self.about(words.forced, &vote.value).with("ballot", vote.ballot);
-                heading(title.with("own", self.name(own)).with("node", vote.ballot.node), words.why_forced)
-            }
-            Fact::Chosen { vote, .. } => heading(self.about(words.chosen, &vote.value), words.why_chosen),
-            Fact::Committed { value, .. } => heading(self.about(words.chosen, value), words.why_chosen),
-            Fact::Elected { ballot, .. } => heading(self.in_reign(words.leads, *ballot), words.why_leads),
-            Fact::Discards(entry) => heading(self.about(words.discards, &entry.value), words.why_discards),
-            Fact::Answered { answer: Some(answer), .. } => heading(self.quoting(words.told, answer), words.why_told),
-            Fact::Answered { .. } => heading(text(words.answered), words.why_answered),
-            Fact::Breaks { is_of_store: true, .. } => {
-                heading(text(CodeWords::of(self.lang).not_linearizable), words.why_not_linearizable)
-            }
-            Fact::Breaks { property, .. } => {
-                heading(text(words.breaks).with("property", property_name(self.lang, *property)), words.why_breaks)
-            }
-            Fact::Undecided => heading(text(words.undecided), words.why_undecided),
-            Fact::Unknown(value) => heading(self.about(words.unknown, value), words.why_unknown),
-            Fact::Unelected(round) => heading(self.in_round(words.unelected, *round), words.why_unelected),
-            Fact::StillLeads(_) => heading(text(words.still_leads), words.why_still_leads),
-            _ => Heading { title: self.sentence(step), question: words.why_step.to_owned() },
-        }
-    }
-
     fn chosen_word(self) -> &'static str {
         let words = PreviewWords::of(self.lang);
         if self.protocol.keeps_log() { words.committed } else { words.chosen }
@@ -123,10 +97,10 @@ impl ChainWriter {
 
     /// An answer is no log entry, even if it looks like one, and it may have several lines.
     fn quoting(self, template: &'static str, answer: &Value) -> Text {
-        text(template).with("value", shortened(&answer.as_str().replace('\n', " "), MAX_VALUE_CELLS))
+        text(template).with("value", one_line(answer))
     }
 
-    pub(super) fn reign(self) -> Reign {
+    fn reign(self) -> Reign {
         with_protocol!(self.protocol, P => <P as Names>::REIGN)
     }
 
@@ -157,6 +131,17 @@ impl ChainWriter {
         text.with("nodes", list).with("count", nodes.len())
     }
 
+    fn lacking(self, text: Text, Shortage { unit, have, need }: Shortage) -> Text {
+        let words = ShortageWords::of(self.lang);
+        let template = match unit {
+            Unit::Promises => words.promises,
+            Unit::Votes => words.votes,
+            Unit::Copies => words.copies,
+            Unit::Servers => words.servers,
+        };
+        text.with("shortage", fill(template, &[("have", &have), ("need", &need)]))
+    }
+
     fn of_message(self, template: &'static str, message: &MessageName) -> Text {
         let kind = message.label.custom_type().map_or_else(|| kind_name(message.label.kind, self.lang), str::to_owned);
         // These names are no nouns.
@@ -173,9 +158,14 @@ impl ChainWriter {
         let words = FaultSteps::of(self.lang);
         Some(match &step.fact {
             Fact::Crashes => text(words.crashes),
+            Fact::CrashesToo(others) => self.listing(text(words.crashes_too), others),
+            Fact::LinkTakes(link, ticks) => text(words.link_takes).with("link", link_text(link)).with("ticks", ticks),
+            Fact::DiskTakes(ticks) => text(words.disk_takes).with("ticks", ticks),
             Fact::Restarts => text(words.restarts),
             Fact::Wiped => text(words.wiped),
             Fact::Paused => text(words.paused),
+            Fact::Wakes => text(words.wakes),
+            Fact::Healed(_) => text(words.healed),
             Fact::Cut { command: Command::Isolate(node), .. } => text(words.isolated).with("node", node),
             Fact::Cut { command: Command::Cut(link), .. } => text(words.cut_link).with("link", link_text(link)),
             Fact::Cut { command: Command::Partition(groups), .. } => {
@@ -191,9 +181,10 @@ impl ChainWriter {
             Fact::Forgets { promise, is_wiped, .. } => {
                 text(if *is_wiped { words.wiped_promise } else { words.forgets_promise }).with("ballot", (*promise)?)
             }
-            Fact::Mishap { message, mishap, missed, .. } => {
+            Fact::Mishap { message, mishap, missed, breaks_connection, .. } => {
                 let what = self.of_message(mishap_template(words, *mishap), message).with("node", step.node);
                 let sentence = match missed {
+                    _ if *breaks_connection => text(words.breaks_connection),
                     Some(entry) if LogEntry::is_no_op(&entry.value) => self.in_round(words.misses_no_op, entry.round),
                     Some(entry) => self.about(words.misses, &entry.value),
                     None => text(words.mishap),
@@ -212,12 +203,14 @@ impl ChainWriter {
             Fact::Promises { ballot, .. } => self.in_reign(words.promises, *ballot),
             Fact::Refuses { ballot, promised } => text(words.refuses).with("ballot", ballot).with("promised", promised),
             Fact::IsFree { vote, .. } => self.about(words.is_free, &vote.value),
+            Fact::Adopts { reported, outranked: Some(lower), .. } => {
+                self.about(words.outranks, &reported.value).with("lower", self.name(&lower.value))
+            }
             Fact::Adopts { reported, wants, .. } if *wants != reported.value => {
                 self.about(words.gives_up_own, &reported.value).with("own", self.name(wants))
             }
-            Fact::Adopts { reported, outranked: Some(lower), .. } => {
-                let sentence = self.about(words.outranks, &reported.value).with("ballot", reported.ballot);
-                sentence.with("lower", self.name(&lower.value)).with("lower_ballot", lower.ballot)
+            Fact::Misproposes { vote, reported, .. } => {
+                self.about(words.misproposes, &vote.value).with("reported", self.name(reported))
             }
             Fact::Adopts { reported, .. } => self.about(words.adopts, &reported.value),
             Fact::Votes(vote) => self.about(words.votes, &vote.value).with("ballot", vote.ballot),
@@ -227,7 +220,12 @@ impl ChainWriter {
                 self.listing(self.about(words.chosen, &vote.value), voters).with("ballot", vote.ballot)
             }
             Fact::Learns => text(words.learns),
-            Fact::Undecided => text(words.undecided),
+            Fact::NotChosen(value) if self.protocol.keeps_log() => self.about(words.not_committed, value),
+            Fact::NotChosen(value) => self.about(words.not_chosen, value),
+            Fact::Undecided(Some((ballot, shortage))) => {
+                self.lacking(text(words.falls_short), *shortage).with("ballot", ballot)
+            }
+            Fact::Undecided(None) => text(words.undecided),
             Fact::Unknown(value) => self.about(words.unknown, value),
             _ => return None,
         })
@@ -239,6 +237,11 @@ impl ChainWriter {
             Fact::Campaigns { ballot, has_timed_out } => {
                 self.in_reign(if *has_timed_out { words.times_out } else { words.stands }, *ballot)
             }
+            Fact::Polls { .. } => text(words.polls),
+            Fact::Loses(ballot) => self.in_reign(words.loses, *ballot),
+            Fact::StepsDown(Abdication::Outranked(round)) => self.in_round(words.is_outranked, *round),
+            Fact::StepsDown(Abdication::NoQuorum) => text(words.lacks_quorum),
+            Fact::StepsDown(Abdication::Removed) => text(words.is_removed),
             Fact::Grants(ballot) => self.in_reign(words.grants, *ballot).with("candidate", ballot.node),
             Fact::Denies { ballot, objection } => denial(words, step.node, *objection).with("candidate", ballot.node),
             Fact::Prefers { candidate, is_newer } => {
@@ -266,7 +269,11 @@ impl ChainWriter {
             Fact::Takes(value) => self.about(words.takes, value),
             Fact::Stores(entry) if LogEntry::is_no_op(&entry.value) => self.in_round(words.stores_no_op, entry.round),
             Fact::Stores(entry) => self.about(words.stores, &entry.value),
-            Fact::Discards(entry) => self.about(words.discards, &entry.value),
+            Fact::Stranded(value) => self.about(words.stranded, value),
+            Fact::Discards { entry, is_mistake: true } => self.about(words.deletes, &entry.value),
+            Fact::Discards { entry, .. } => self.about(words.discards, &entry.value),
+            Fact::Applies { value, .. } if !self.protocol.keeps_log() => self.about(words.decides, value),
+            Fact::Applies { slot, value } => self.about(words.applies, value).with("slot", slot),
             Fact::Installs => text(words.installs),
             Fact::CannotCommit(entry) => self.about(words.cannot_commit, &entry.value),
             Fact::GrantsDespite { value, ballot } => {
@@ -275,6 +282,7 @@ impl ChainWriter {
             Fact::LeadsWithout { value, ballot } => {
                 self.in_reign(words.leads_without, *ballot).with("value", self.name(value))
             }
+            Fact::Inherits(value) if self.reign() == Reign::Ballot => self.about(words.must_inherit, value),
             Fact::Inherits(value) => self.about(words.inherits, value),
             Fact::Committed { value, holders, .. } if holders.is_empty() => {
                 self.about(if self.protocol.keeps_log() { words.is_committed } else { words.decides }, value)
@@ -291,33 +299,14 @@ impl ChainWriter {
             _ => return None,
         })
     }
-
-    fn of_client(self, step: &Step) -> Option<Text> {
-        let words = LogSteps::of(self.lang);
-        Some(match &step.fact {
-            Fact::Asks(value) => {
-                self.quoting(if step.node.is_client() { words.requests } else { words.is_asked }, value)
-            }
-            Fact::Reads { missed: Some(value), .. } => self.about(words.reads_without, value),
-            Fact::Reads { .. } => text(words.reads),
-            Fact::Lags(value) => self.about(words.lags, value),
-            Fact::Disconnected(server) => text(words.disconnected).with("server", server),
-            Fact::Expires(client) => text(words.expires).with("client", client),
-            Fact::HearsOfExpiry => text(words.hears_of_expiry),
-            Fact::MissesExpiry => text(words.misses_expiry),
-            Fact::Answered { answer: Some(answer), .. } => self.quoting(words.told, answer),
-            Fact::Answered { request: Some(request), .. } => {
-                let is_read = request.as_str().ends_with('?') && !request.as_str().contains(['=', ' ']);
-                self.quoting(if is_read { words.finds_nothing } else { words.answered }, request)
-            }
-            Fact::Answered { .. } => text(words.done),
-            _ => return None,
-        })
-    }
 }
 
 fn text(template: &'static str) -> Text {
     Text { template, values: Vec::new() }
+}
+
+fn one_line(value: &Value) -> String {
+    shortened(&value.as_str().replace('\n', " "), MAX_VALUE_CELLS)
 }
 
 fn mishap_template(words: &FaultSteps, mishap: Mishap) -> &'static str {

@@ -1,0 +1,91 @@
+//! The sentences about requests, the data that they see, and their answers.
+
+use super::{ChainWriter, Text, one_line, text};
+use crate::i18n::chain::ClientSteps;
+use crate::i18n::protocol::Reign;
+use paxos_engine::node::{NodeId, Value};
+use paxos_session::why::{Fact, Meaning, Step};
+
+impl ChainWriter {
+    pub(super) fn of_client(self, step: &Step) -> Option<Text> {
+        let words = ClientSteps::of(self.lang);
+        Some(match &step.fact {
+            Fact::Asks(value) if let Some(heir) = self.heir_in(value) => text(words.hands_over).with("heir", heir),
+            Fact::TakesEffect(value) if let Some((client, path)) = self.closing_in(value) => {
+                self.quoting(words.closes, &path).with("client", client)
+            }
+            Fact::Asks(value) => {
+                self.quoting(if step.node.is_client() { words.requests } else { words.is_asked }, value)
+            }
+            Fact::TakesEffect(value) => self.of_write(words.takes_effect, value),
+            Fact::Precedes { value, version: Some(version) } => {
+                self.of_write(words.makes_version, value).with("version", version)
+            }
+            Fact::Precedes { value, .. } => self.of_write(words.precedes, value),
+            Fact::Unconfirmed(value) => self.of_write(words.unconfirmed, value),
+            Fact::Follows { value, earlier, is_write } => self
+                .about(if *is_write { words.replaces } else { words.sees }, value)
+                .with("earlier", self.name(earlier)),
+            Fact::Rejects { operation, expected_version: Some(version), .. } => {
+                self.quoting(words.expects_version, operation).with("version", version)
+            }
+            Fact::Rejects { operation, error, .. } => self.quoting(words.rejects, operation).with("error", error),
+            Fact::Reads { missed: Some(value), .. } => self.about(words.reads_without, value),
+            Fact::Reads { request, .. } => text(words.reads).with("request", one_line(request)),
+            Fact::Lags(value) => self.about(words.lags, value),
+            Fact::Disconnected(server) => text(words.disconnected).with("server", server),
+            Fact::TurnedAway(server) => text(words.turned_away).with("server", server),
+            Fact::Expires { client, deleted } if let Some(first) = deleted.first() => {
+                self.quoting(words.expires_with, first).with("client", client)
+            }
+            Fact::Expires { client, .. } => text(words.expires).with("client", client),
+            Fact::HearsOfExpiry => text(words.hears_of_expiry),
+            Fact::MissesExpiry => text(words.misses_expiry),
+            Fact::Watches { client, path } => self.quoting(words.watches, path).with("client", client),
+            Fact::RestoresWatch(client) => text(words.restores_watch).with("client", client),
+            Fact::Notified { kind, path, .. } => self.quoting(words.notified, path).with("kind", kind),
+            Fact::Answered { request, answer, meaning, .. } => {
+                self.of_answer(request.as_ref(), answer.as_ref(), meaning)
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns the server that a request such as `>n3` wants as the leader.
+    fn heir_in(self, request: &Value) -> Option<&str> {
+        request.as_str().strip_prefix('>').filter(|heir| heir.starts_with('n') && self.reign() == Reign::Term)
+    }
+
+    /// Returns the client that an entry closes the session of, and the first znode that goes with it.
+    fn closing_in(self, entry: &Value) -> Option<(NodeId, Value)> {
+        let (client, _) = entry.command_number().filter(|(it, _)| it.is_client() && self.protocol.keeps_tree())?;
+        let path = entry.as_str().strip_prefix("closeSession ")?.split(' ').next()?;
+        path.starts_with('/').then(|| (client, Value::new_unchecked(path)))
+    }
+
+    fn of_write(self, template: &'static str, value: &Value) -> Text {
+        match value.command_number() {
+            Some((client, _)) if client.is_client() => self.about(template, value).with("client", client),
+            _ => self.about(ClientSteps::of(self.lang).removes, value),
+        }
+    }
+
+    fn of_answer(self, request: Option<&Value>, answer: Option<&Value>, meaning: &Meaning) -> Text {
+        let words = ClientSteps::of(self.lang);
+        let Some(request) = request else {
+            return answer.map_or(text(words.done), |answer| self.quoting(words.told, answer));
+        };
+        let line = request.as_str();
+        let sentence = match (meaning, answer) {
+            (Meaning::Acquired(path), _) => self.quoting(words.acquires, path),
+            (Meaning::Written { key: Some(key) }, Some(old)) => self.quoting(words.written_over, old).with("key", key),
+            (Meaning::Written { .. }, _) => text(words.written),
+            (Meaning::Report, Some(report)) => self.quoting(words.reports, report),
+            (Meaning::Failed(error), _) => text(words.fails).with("error", error),
+            (_, Some(answer)) => self.quoting(words.told_about, answer),
+            (_, None) if line.ends_with('?') && !line.contains(['=', ' ']) => text(words.finds_nothing),
+            (_, None) => text(words.answered),
+        };
+        sentence.with("request", one_line(request))
+    }
+}

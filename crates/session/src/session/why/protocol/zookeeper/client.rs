@@ -1,0 +1,144 @@
+//! Pairs what a client prints with the line that its user typed, however many lines are under way.
+
+use crate::session::WrittenView;
+use crate::session::why::fact::{Call, Fact, Meaning};
+use crate::session::why::record::Reader;
+use crate::session::why::requests::Request;
+use paxos_engine::node::Value;
+use paxos_protocols::zookeeper::Reason;
+use paxos_protocols::zookeeper::console::RecipeReport;
+use paxos_protocols::zookeeper::tree::ErrorCode;
+use std::collections::VecDeque;
+
+/// The first words of the lines whose requests print no answer.
+const SILENT: [&str; 5] = ["run", "close", "quit", "connect", "addauth"];
+/// The first words of the requests that write, and print nothing when they succeed.
+const WRITES: [&str; 4] = ["set", "setAcl", "delete", "multi"];
+
+/// A typed line that an event works on.
+#[derive(Clone)]
+struct Line {
+    /// The event in which it was typed.
+    asked: usize,
+    text: Value,
+    call: Option<Call>,
+}
+
+impl Line {
+    fn of(request: &Request, call: Value) -> Self {
+        Self {
+            asked: request.asked,
+            text: request.line.clone(),
+            call: Some(Call { number: request.number, request: call }),
+        }
+    }
+
+    fn prints(&self) -> bool {
+        !SILENT.contains(&first_word(&self.text))
+    }
+}
+
+fn first_word(text: &Value) -> &str {
+    text.as_str().split_whitespace().next().unwrap_or_default()
+}
+
+pub(super) fn read(reader: &mut Reader<'_, '_>) {
+    let (client, event) = (reader.node, reader.index);
+    // The line that has just been typed or answered, and those that fail with the connection or the session.
+    let mut current: Option<Line> = None;
+    let mut failing: VecDeque<Line> = VecDeque::new();
+    for reason in reader.event.reasons.iter().filter_map(|reason| reason.zookeeper()) {
+        match reason {
+            Reason::Types { line } => current = Some(Line { asked: event, text: line.clone(), call: None }),
+            Reason::IsAnswered { number, request, .. } => {
+                let known = reader.record.requests.find(client, *number, event);
+                current = known.map(|known| Line::of(known, Value::new_unchecked(request)));
+                reader.record.requests.end(client, *number, event);
+            }
+            Reason::LosesConnection { server, was_up, failed, .. } => {
+                if *was_up {
+                    reader.note(Fact::Disconnected(*server));
+                } else if *failed > 0 {
+                    reader.note(Fact::TurnedAway(*server));
+                }
+                if *failed > 0 {
+                    failing = give_up(reader);
+                }
+            }
+            Reason::IsOver { .. } => {
+                reader.note(Fact::HearsOfExpiry);
+                failing = give_up(reader);
+            }
+            Reason::ClosesUnanswered { .. } => failing = give_up(reader),
+            Reason::IsTold { event: text, shown: Some(shown) } if let Some((kind, path)) = text.split_once(' ') => {
+                let [kind, path] = [kind, path].map(Value::new_unchecked);
+                reader.note(Fact::Notified { kind, path, trigger: (shown.last.0, shown.last.1.into()) });
+            }
+            Reason::IsTold { event: text, .. } if ["Closed", "AuthFailed"].contains(&&**text) => drop(give_up(reader)),
+            Reason::Prints { text } => {
+                let own = current.clone().filter(|line| line.prints() || line.asked == event);
+                note_output(failing.pop_front().or(own), text.as_ref(), reader);
+            }
+            Reason::Runs { says, text } => note_report(says, text.clone(), current.as_ref(), reader),
+            _ => {}
+        }
+    }
+    note_requests(current, reader);
+}
+
+/// Ends the client's open requests, and returns the lines that will print their failure.
+fn give_up(reader: &mut Reader<'_, '_>) -> VecDeque<Line> {
+    let open = reader.record.requests.open().filter(|request| request.client == reader.node && request.is_printed);
+    let lines = open.map(|request| Line::of(request, request.line.clone())).collect();
+    reader.record.requests.end_all(reader.node, reader.index);
+    lines
+}
+
+fn note_output(line: Option<Line>, text: Option<&Value>, reader: &mut Reader<'_, '_>) {
+    let call = line.as_ref().and_then(|line| line.call.clone());
+    let is_done = text.is_none() && call.as_ref().is_some_and(|call| WRITES.contains(&first_word(&call.request)));
+    let is_printed =
+        |error: &&str| text.is_some_and(|text| text.as_str().starts_with(&format!("KeeperErrorCode = {error}")));
+    let meaning = match Some(ErrorCode::ConnectionLoss.name()).filter(is_printed) {
+        Some(error) => Meaning::Failed(error),
+        None if is_done => Meaning::Written { key: None },
+        None => Meaning::Plain,
+    };
+    reader.note(Fact::Answered { request: line.map(|line| line.text), answer: text.cloned(), call, meaning });
+}
+
+fn note_report(says: &RecipeReport, answer: Option<Value>, line: Option<&Line>, reader: &mut Reader<'_, '_>) {
+    let meaning = match says {
+        // Its user has just typed that.
+        RecipeReport::Begins(_) => return,
+        RecipeReport::Has(path) => Meaning::Acquired(Value::new_unchecked(path)),
+        _ if answer.is_some() => Meaning::Report,
+        _ => Meaning::Plain,
+    };
+    let request = recipe(reader).map(|recipe| recipe.text);
+    reader.note(Fact::Answered { request, answer, call: line.and_then(|line| line.call.clone()), meaning });
+}
+
+fn recipe(reader: &Reader<'_, '_>) -> Option<Line> {
+    let typed = reader.last(|fact| matches!(fact, Fact::Asks(line) if first_word(line) == "run"))?;
+    let Fact::Asks(text) = typed.fact else { return None };
+    Some(Line { asked: typed.event, text, call: None })
+}
+
+/// Remembers the requests that the event makes. Unless a line makes them, a recipe does, or the library.
+fn note_requests(current: Option<Line>, reader: &mut Reader<'_, '_>) {
+    let (client, event) = (reader.node, reader.index);
+    let connects = |reason: &Reason| matches!(reason, Reason::Connects { .. });
+    let numbers = reader
+        .event
+        .written
+        .iter()
+        .filter_map(|write| if let WrittenView::Asked(it) = write { Some(*it) } else { None });
+    // A new session takes a number too, which no line waits for.
+    let current = current.filter(|_| !reader.event.reasons.iter().filter_map(|it| it.zookeeper()).any(connects));
+    for number in numbers {
+        let Some(line) = current.clone().or_else(|| recipe(reader)) else { return };
+        let (asked, is_printed) = (line.asked, line.prints());
+        reader.record.requests.add(Request { event, client, number, asked, line: line.text, is_printed, ended: None });
+    }
+}
