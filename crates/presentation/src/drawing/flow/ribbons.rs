@@ -142,11 +142,15 @@ fn first_span(chart: &Chart, node: &NodeView) -> Span {
 impl Ribbon {
     /// Marks a client's answer, unless it belongs to the background load.
     fn end_waits(&mut self, chart: &Chart, step: usize, answer: Option<&Value>) {
-        let mut is_requested = false;
+        let (mut is_requested, mut is_write) = (false, false);
         for (steps, request) in self.waits.iter_mut().filter(|(steps, _)| steps.contains(&step)) {
             steps.end = step;
             is_requested |= request.hue.is_some();
+            is_write |= request.name.as_str().contains('=');
         }
+        // The write of a key returns the old value, which would look like a stale read.
+        let has_keys = chart.protocol.keeps_log() && !chart.protocol.keeps_tree();
+        let answer = answer.filter(|_| !(has_keys && is_write));
         let index = self.insets.partition_point(|inset| inset.step < step);
         match self.insets.get_mut(index).filter(|inset| inset.step == step) {
             Some(note) if note.kind == InsetKind::Note => note.kind = InsetKind::Answer,
