@@ -30,7 +30,8 @@ pub trait ScenarioProtocol: Protocol<Request = Value> + 'static {
 
     /// Returns an expectation that holds in `world` and names its first chosen value, if any.
     fn end_of(world: &World<Self>) -> Expectation {
-        let (ledger, quorums) = (world.ledger(), Self::quorums(world.config()));
+        let ledger = world.ledger();
+        let quorums = Self::quorums(world.config());
         let chosen = (0..ledger.end()).flat_map(|slot| Self::chosen_in(slot, ledger, quorums));
         about_world(&open::protocol::first_entry(chosen), world)
     }

@@ -291,7 +291,8 @@ pub struct GoalView {
 impl GoalView {
     /// Whether the goal holds and is not waiting for its time.
     pub fn is_met(&self) -> bool {
-        let (expectation, facts) = (self.expectation.to_open(), Vec::new());
+        let expectation = self.expectation.to_open();
+        let facts = Vec::new();
         open::GoalView { line: self.line, expectation, holds: self.holds, timing: self.timing, facts }.is_met()
     }
 

@@ -167,7 +167,8 @@ pub fn hint(lang: Lang, solution: &Solution, is_plain: bool) -> String {
         Mishap::Loss => words.drop_marked,
         Mishap::Delay(_) => words.delay_marked,
     };
-    let (kind, ticks) = (super::naming::kind_word(lang, name.label.kind), mishap.delay_ticks().unwrap_or_default());
+    let kind = super::naming::kind_word(lang, name.label.kind);
+    let ticks = mishap.delay_ticks().unwrap_or_default();
     fill(text, &[("node", &name.to), ("kind", &kind), ("from", &name.from), ("to", &name.to), ("ticks", &ticks)])
 }
 

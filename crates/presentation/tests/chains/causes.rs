@@ -127,11 +127,13 @@ impl Tally {
     }
 
     fn judge(&mut self, replays: &Replays) {
-        let (whole, trial) = (replays.without(0, 0), &replays.trial);
+        let whole = replays.without(0, 0);
+        let trial = &replays.trial;
         let chains = Chains::new(whole.run.history(), usize::MAX);
         let mut explains_standstill = false;
         for outcome in &whole.outcomes {
-            let (chain, tick) = (chains.chain(outcome), whole.tick(outcome));
+            let chain = chains.chain(outcome);
+            let tick = whole.tick(outcome);
             let case = || format!("{}at {tick}: {}", trial.text(0, 1), told(&whole.run, &chain));
             let named = trial.named(&whole.run, &chain);
             let is_ending = outcome.fact.is_ending();

@@ -125,7 +125,8 @@ fn every_step_from_a_drop_to_its_new_outcome_is_true() {
     for text in [duel, failover, &zab, &zookeeper] {
         let old = played(&format!("paxos 1\n{text}"));
         let previewer = old.previewer().expect("a previewer");
-        let (history, mut turns) = (old.history(), 0);
+        let history = old.history();
+        let mut turns = 0;
         let first = history.messages().position(|it| it.sent.tick >= 250 && text.contains(write)).unwrap_or(0);
         let count = history.message_count();
         for edit in (first..count.min(first + 20)).map(|id| Edit::Drop(id as u32)) {

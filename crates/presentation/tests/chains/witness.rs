@@ -307,7 +307,8 @@ impl Witness<'_> {
     }
 
     fn waits(&self, number: u32, shortage: Option<Shortage>) -> bool {
-        let (view, client) = (self.after(), self.step.node);
+        let view = self.after();
+        let client = self.step.node;
         let state = view.node(client).and_then(|it| it.client.as_ref());
         let is_open = state
             .is_some_and(|it| it.waits_for.is_some() || it.program.as_ref().is_some_and(|it| !it.waiting.is_empty()));

@@ -142,7 +142,8 @@ fn first_span(chart: &Chart, node: &NodeView) -> Span {
 impl Ribbon {
     /// Marks a client's answer, unless it belongs to the background load.
     fn end_waits(&mut self, chart: &Chart, step: usize, answer: Option<&Value>) {
-        let (mut is_requested, mut is_write) = (false, false);
+        let mut is_requested = false;
+        let mut is_write = false;
         for (steps, request) in self.waits.iter_mut().filter(|(steps, _)| steps.contains(&step)) {
             steps.end = step;
             is_requested |= request.hue.is_some();

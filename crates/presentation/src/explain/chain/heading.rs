@@ -84,7 +84,8 @@ impl ChainWriter {
     }
 
     fn of_failure(self, fact: &Fact) -> Option<Wording> {
-        let (words, shortages) = (OutcomeWords::of(self.lang), ShortageWords::of(self.lang));
+        let words = OutcomeWords::of(self.lang);
+        let shortages = ShortageWords::of(self.lang);
         Some(match fact {
             Fact::Breaks { is_of_store: true, .. } => {
                 (text(CodeWords::of(self.lang).not_linearizable), words.why_not_linearizable)

@@ -27,10 +27,12 @@ fn key_of(request: &Value) -> Option<Value> {
 impl Reader<'_, '_> {
     /// Notes a step of a client of a store of keys.
     pub fn note_client(&mut self, reason: &ClientReason) {
-        let (event, client) = (self.index, self.node);
+        let event = self.index;
+        let client = self.node;
         match reason {
             ClientReason::Asks { command, attempt: 1, .. } => {
-                let (number, line) = (command.sequence, command.operation.clone());
+                let number = command.sequence;
+                let line = command.operation.clone();
                 self.record.requests.add(Request {
                     event,
                     client,

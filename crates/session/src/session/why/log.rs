@@ -43,7 +43,8 @@ impl Reader<'_, '_> {
 
     /// Notes each open value of the last leader that the node lacks as it takes over.
     pub fn note_left_behind(&mut self) {
-        let (record, event) = (&*self.record, self.index);
+        let record = &*self.record;
+        let event = self.index;
         let Some(last) = record.last_election(event).filter(|last| last.node != self.node) else { return };
         let mut left_behind = Vec::new();
         for step in record.between(last.event, event) {
@@ -61,7 +62,8 @@ impl Reader<'_, '_> {
 
     /// Notes that the node installs a snapshot, which replaces the entries that were never committed.
     pub fn note_snapshot(&mut self) {
-        let (record, event) = (&*self.record, self.index);
+        let record = &*self.record;
+        let event = self.index;
         let last_round = record.last_election(event).map_or(0, |it| match it.fact {
             Fact::Elected { ballot, .. } => ballot.round,
             _ => unreachable!("the search was for an election"),

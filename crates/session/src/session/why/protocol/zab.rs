@@ -117,7 +117,8 @@ fn supporters(reader: &Reader<'_, '_>) -> Vec<NodeId> {
 }
 
 fn grounds_of_election(step: &Step, record: &Record<'_>) -> Vec<Step> {
-    let (leader, event) = (step.node, step.event);
+    let leader = step.node;
+    let event = step.event;
     let previous = record.last_election(event.saturating_sub(1));
     let election = || record.between(previous.as_ref().map_or(0, |it| it.event), event);
     let named = record.last_of(leader, event, |fact| *fact == Fact::IsNamed);

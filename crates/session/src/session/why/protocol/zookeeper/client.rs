@@ -43,7 +43,8 @@ fn first_word(text: &Value) -> &str {
 }
 
 pub(super) fn read(reader: &mut Reader<'_, '_>) {
-    let (client, event) = (reader.node, reader.index);
+    let client = reader.node;
+    let event = reader.index;
     // The line that has just been typed or answered, and those that fail with the connection or the session.
     let mut current: Option<Line> = None;
     let mut failing: VecDeque<Line> = VecDeque::new();
@@ -127,7 +128,8 @@ fn recipe(reader: &Reader<'_, '_>) -> Option<Line> {
 
 /// Remembers the requests that the event makes. Unless a line makes them, a recipe does, or the library.
 fn note_requests(current: Option<Line>, reader: &mut Reader<'_, '_>) {
-    let (client, event) = (reader.node, reader.index);
+    let client = reader.node;
+    let event = reader.index;
     let connects = |reason: &Reason| matches!(reason, Reason::Connects { .. });
     let numbers = reader
         .event
@@ -138,7 +140,8 @@ fn note_requests(current: Option<Line>, reader: &mut Reader<'_, '_>) {
     let current = current.filter(|_| !reader.event.reasons.iter().filter_map(|it| it.zookeeper()).any(connects));
     for number in numbers {
         let Some(line) = current.clone().or_else(|| recipe(reader)) else { return };
-        let (asked, is_printed) = (line.asked, line.prints());
+        let asked = line.asked;
+        let is_printed = line.prints();
         reader.record.requests.add(Request { event, client, number, asked, line: line.text, is_printed, ended: None });
     }
 }

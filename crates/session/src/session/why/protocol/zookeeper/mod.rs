@@ -64,7 +64,8 @@ fn expiry_of(client: NodeId, event: usize, record: &Record<'_>) -> Option<Step> 
 
 /// Returns why the leader has heard nothing from a client.
 fn absence(client: NodeId, event: usize, record: &Record<'_>) -> Option<Step> {
-    let (leader, outages) = (record.last_election(event)?.node, record.outages(event));
+    let leader = record.last_election(event)?.node;
+    let outages = record.outages(event);
     let server = record.messages.iter().rfind(|it| it.name.from == client && it.sent_by <= event)?.name.to;
     let outage = outages.between(server, client).or(outages.between(leader, server)).cloned();
     // A client that has restarted has a new session.
@@ -78,7 +79,8 @@ fn stops_serving(fact: &Fact) -> bool {
 
 /// A server closes a client's connection when it loses its leader or its quorum, and when the session ends.
 fn grounds_of_disconnection(step: &Step, server: NodeId, record: &Record<'_>) -> Vec<Step> {
-    let (client, event) = (step.node, step.event);
+    let client = step.node;
+    let event = step.event;
     let since = record.last_heard(client, server, event);
     let stop = record.last_of(server, event, stops_serving).filter(|it| it.event >= since);
     let expiry = expiry_of(client, event, record).filter(|it| it.event >= since);
@@ -87,7 +89,8 @@ fn grounds_of_disconnection(step: &Step, server: NodeId, record: &Record<'_>) ->
 
 /// A client looks for a server only because it has lost its own, or has never had one.
 fn grounds_of_refusal(step: &Step, server: NodeId, record: &Record<'_>) -> Vec<Step> {
-    let (client, event) = (step.node, step.event);
+    let client = step.node;
+    let event = step.event;
     let loss = record.last_of(client, event, |fact| matches!(fact, Fact::Disconnected(_)));
     let obstacle = || record.outages(event).between(client, server).cloned();
     Vec::from_iter(loss.or_else(obstacle).or_else(|| record.last_of(server, event, stops_serving)))

@@ -185,7 +185,8 @@ fn source_of_read<'r>(
     applied: Slot,
     record: &'r Record<'_>,
 ) -> Option<&'r Step> {
-    let (operation, event) = (Operation::read(call.request.as_str()), answer.event);
+    let operation = Operation::read(call.request.as_str());
+    let event = answer.event;
     let last = |interest: Interest<'_>| record.last_write(applied, event, interest).map(|(commit, _)| commit);
     let asked = record.asked(answer.node, call.number, event);
     if !matches!(meaning, Meaning::Acquired(_) | Meaning::Report) {
@@ -270,7 +271,8 @@ pub(super) fn grounds_of_notification(
     trigger: (u32, Slot),
     record: &Record<'_>,
 ) -> Vec<Step> {
-    let (event, watched) = (step.event, Operation { verb: "", options: "", path: path.as_str() });
+    let event = step.event;
+    let watched = Operation { verb: "", options: "", path: path.as_str() };
     let fires = |change: &DataChange| match kind.as_str() {
         "NodeCreated" => change.subject == *path && change.kind == ChangeKind::Creates,
         "NodeDeleted" => change.subject == *path && change.kind == ChangeKind::Deletes,
