@@ -157,7 +157,7 @@ fn read_why(rest: &mut TokenCursor<'_>, roster: Roster) -> ParseResult<Why> {
         why.outcome = OutcomeKind::accept(rest);
     }
     if why.outcome.is_some() && rest.clone().text(&[]).is_ok() {
-        why.text = Some(Value::new_unchecked(&rest.text(&[])?.0));
+        why.text = Some(Value::new_unchecked(rest.text(&[])?.0));
     }
     Ok(why)
 }
