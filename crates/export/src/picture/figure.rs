@@ -14,8 +14,8 @@ fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
 
 /// Returns every light colour with its dark one. The light spelling is the key, so `#fff` and `#FFF` differ.
 pub(super) fn dark_twins() -> impl Iterator<Item = [&'static str; 2]> {
-    use Paint::{Bad, Dim, Disk, DiskEdge, Edge, Ground, Ink, Marker, Memory, OnFill, Owner, Panel};
-    let paints = [Ink, Dim, Edge, Ground, Panel, Marker, Memory, Disk, DiskEdge, OnFill, Bad];
+    use Paint::{Bad, Dim, Disk, DiskEdge, Edge, Ground, Highlight, Ink, Marker, Memory, OnFill, Owner, Panel};
+    let paints = [Ink, Dim, Edge, Ground, Panel, Marker, Highlight, Memory, Disk, DiskEdge, OnFill, Bad];
     let paints = paints.into_iter().chain((0..OWNER_COLORS).map(Owner));
     let hues = (0..FAMILIES * SHADES).map(|index| Hue { family: index / SHADES, shade: index % SHADES });
     let paints = paints.map(|paint| [paint_color(paint, &LIGHT, false), paint_color(paint, &DARK, true)]);
@@ -32,6 +32,7 @@ fn paint_color(paint: Paint, palette: &Palette, is_dark: bool) -> &'static str {
         Paint::Ground => palette.bg,
         Paint::Panel => palette.panel,
         Paint::Marker => pick("#ffe58a", "#5c4c17"),
+        Paint::Highlight => pick("#ffcf33", "#d9ad1e"),
         Paint::Memory => pick("#fff", "#262b35"),
         Paint::Disk => pick("#f3eee3", "#302d29"),
         Paint::DiskEdge => pick("#c4bba6", "#5f584c"),

@@ -1,18 +1,22 @@
 //! Draws the last slots of a log as a table, with a row for the chosen entries and a row per server.
 
+use super::figure::draw_figure;
 use super::pen::{Pen, TextStyle, truncated, zoom_transform};
 use super::runs::Rect;
 use paxos_engine::node::Slot;
-use paxos_presentation::drawing::draw::{px, text_width};
+use paxos_presentation::drawing::area::Area;
+use paxos_presentation::drawing::entry::{DrawnEntry, SMALL_SIZE};
+use paxos_presentation::drawing::stage::figure::Figure;
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::drawing::stage::log::rival_choice;
 use paxos_presentation::drawing::stage::protocol::{established_ballot, log_words};
-use paxos_presentation::drawing::tables::log::{EntryState, LogCell, columns_in, server_rows, short_name};
+use paxos_presentation::drawing::tables::log::{columns_in, entry_width, server_rows, short_name};
 use paxos_presentation::i18n::why::WhyWords;
 use paxos_session::{CellView, EntryView, LogView, View};
 
 const ROW_HEIGHT: f64 = 29.0;
+const ENTRY_ZOOM: f64 = 1.27;
 /// A slide's table has the page's type size at this magnification.
 const PAGE_ZOOM: f64 = 0.85;
 /// The width of the column of row headers.
@@ -54,9 +58,7 @@ impl LogTableLayout {
         let zoom = (rect.height / (ROW_HEIGHT * (servers + 2) as f64 + 6.0)).min(PAGE_ZOOM);
         let width = rect.width / zoom;
         let names_width = 96.0;
-        let cells = log.slots.iter().flat_map(|slot| &slot.servers).filter_map(|cell| LogCell::of(view.protocol, cell));
-        let texts = cells.map(|it| format!("{} {}", it.id, short_name(view, it.entry, columns_on_page, pen.lang)));
-        let column = texts.map(|text| text_width(&text, 14.0) + 14.0).fold(66.0, f64::max);
+        let column = entry_width(view, SMALL_SIZE.y, columns_on_page, &pen.colors) * ENTRY_ZOOM + 5.0;
         let columns = log.slots.len().min(((width - names_width) / column) as usize).max(1);
         let first = log.from + log.slots.len().saturating_sub(columns) as Slot;
         let width = names_width + column * columns as f64;
@@ -130,61 +132,20 @@ impl LogTableLayout {
             }
             _ => {
                 let cell = slot_view.and_then(|slot_view| slot_view.servers.get(row - 2)).unwrap_or(&CellView::Empty);
-                let palette = pen.palette;
-                let width = width - 5.0;
-                match LogCell::of(view.protocol, cell) {
-                    Some(cell) => server_cell(pen, &cell, &name(cell.entry), at, width),
-                    None if *cell == CellView::Empty => frame(pen, at, width, ["none", "", palette.line, ""]),
-                    None => {
-                        frame(pen, at, width, [palette.dim, ".18", palette.dim, ""]);
-                        pen.text(self::middle(at, width), "▤", TextStyle::plain(13.0, palette.dim));
-                    }
-                }
+                let entry = DrawnEntry::of_cell(view.protocol, cell, &pen.colors);
+                draw_entry(pen, &entry, Point::new(middle.x, at.y + ROW_HEIGHT / 2.0), width - 5.0);
             }
         }
     }
 }
 
-/// Draws a server's entry in a slot. The cell is filled if the entry is applied, dashed if it is not, and struck out if
-/// the entry was removed.
-fn server_cell(pen: &mut Pen, cell: &LogCell<'_>, name: &str, at: Point, width: f64) {
-    let (palette, color) = (pen.palette, entry_color(pen, cell.entry));
-    let text = truncated(format!("{} {name}", cell.id).trim_start(), 14.0, width - 6.0);
-    let (look, ink) = match cell.state {
-        EntryState::Gone => (["none", "", palette.bad, "1 3"], palette.dim),
-        EntryState::Late => ([color, if cell.is_applied { ".2" } else { "0" }, color, "1 3"], palette.ink),
-        EntryState::Stored if cell.is_applied => ([color, ".2", color, ""], palette.ink),
-        EntryState::Stored => ([color, "0", color, "5 3"], palette.ink),
-    };
-    frame(pen, at, width, look);
-    pen.text(middle(at, width), &text, TextStyle::plain(14.0, ink));
-    if cell.state == EntryState::Gone {
-        let half = text_width(&text, 14.0) / 2.0;
-        let line = format!("M{} {}h{}", px(at.x + width / 2.0 - half), px(at.y + 14.0), px(half * 2.0));
-        pen.path(&line, &[("stroke", palette.bad), ("stroke-width", "1.5")]);
-    }
-}
-
-fn middle(at: Point, width: f64) -> Point {
-    Point::new(at.x + width / 2.0, at.y + 18.5)
-}
-
-/// Draws the background and border of a cell.
-fn frame(pen: &mut Pen, at: Point, width: f64, [fill, opacity, stroke, dash]: [&str; 4]) {
-    let (x, y, width, height) = (px(at.x), px(at.y + 2.0), px(width), px(ROW_HEIGHT - 5.0));
-    let attributes = [
-        ("x", x.as_str()),
-        ("y", &y),
-        ("width", &width),
-        ("height", &height),
-        ("rx", "5"),
-        ("fill", fill),
-        ("fill-opacity", opacity),
-        ("stroke", stroke),
-        ("stroke-width", "1.5"),
-        ("stroke-dasharray", dash),
-    ];
-    pen.svg.element("rect", &attributes, None);
+/// Draws an entry in the table's type size, which is larger than the page's.
+fn draw_entry(pen: &mut Pen, entry: &DrawnEntry, middle: Point, width: f64) {
+    let mut figure = Figure::default();
+    entry.draw(&mut figure, Area::new(Point::new(0.0, 0.0), width / ENTRY_ZOOM / 2.0, SMALL_SIZE.y / 2.0));
+    pen.svg.open("g", &[("transform", &zoom_transform(middle, ENTRY_ZOOM)), ("fill", "none")]);
+    draw_figure(pen, &figure);
+    pen.svg.close("g");
 }
 
 fn entry_color(pen: &Pen, entry: &EntryView) -> &'static str {

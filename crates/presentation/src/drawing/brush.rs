@@ -13,6 +13,8 @@ pub enum Paint {
     Panel,
     /// The yellow stroke below a message that decides the run.
     Marker,
+    /// The yellow ring around an entry that decides a step.
+    Highlight,
     Memory,
     Disk,
     DiskEdge,

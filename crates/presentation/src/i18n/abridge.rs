@@ -26,6 +26,10 @@ fn forms(text: &str) -> Vec<String> {
         }
     }
     forms.extend((1..words.len()).rev().map(|count| words[..count].join(" ")));
+    // `closeSession` and `createSession` must not both become "session".
+    if text.starts_with("close") {
+        forms.push("close".to_owned());
+    }
     if let [word] = words[..] {
         match word.split_once('=') {
             Some((key, value)) => forms.extend([value.to_owned(), key.to_owned()]),

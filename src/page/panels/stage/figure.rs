@@ -4,7 +4,10 @@ use paxos_presentation::drawing::brush::{Brush, Paint};
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
 use paxos_presentation::drawing::palette::OWNER_CLASSES;
-use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
+use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
+use paxos_presentation::drawing::area::Area;
+use paxos_presentation::drawing::entry::DrawnEntry;
+use paxos_presentation::drawing::points::Point;
 use yew::prelude::*;
 
 /// Returns the classes that give an element the value's colour.
@@ -27,6 +30,7 @@ fn paint_classes(paint: Paint) -> [Option<&'static str>; 2] {
         Paint::Ground => ("fill-ground", "line-ground"),
         Paint::Panel => ("fill-panel", "line-panel"),
         Paint::Marker => ("fill-marker", "line-marker"),
+        Paint::Highlight => ("fill-highlight", "line-highlight"),
         Paint::Memory => ("fill-memory", "line-memory"),
         Paint::Disk => ("fill-disk", "line-disk"),
         Paint::DiskEdge => ("fill-disk-edge", "line-disk-edge"),
@@ -75,6 +79,22 @@ fn render_text(text: &StageText) -> Html {
 pub(crate) fn render_shapes(figure: &Figure) -> Html {
     let paths = figure.paths.iter().map(|(brush, data, value)| render_path(brush, data, value.as_ref(), false));
     paths.chain(figure.texts.iter().map(render_text)).collect()
+}
+
+/// Renders a figure on its own, within a line of HTML. It grows with the type, in which its letters are `1em` high.
+pub(crate) fn render_inline(figure: &Figure, size: Point) -> Html {
+    let [width, height] = [size.x, size.y].map(|length| format!("{}em", px(length / MIN_FONT_SIZE)));
+    html! {
+        <svg class="inline-figure" viewBox={format!("0 0 {} {}", px(size.x), px(size.y))} {width} {height} aria-hidden="true">
+            { render_shapes(figure) }
+        </svg>
+    }
+}
+
+pub(crate) fn render_entry(entry: &DrawnEntry, size: Point) -> Html {
+    let mut figure = Figure::default();
+    entry.draw(&mut figure, Area::new(Point::new(size.x / 2.0, size.y / 2.0), size.x / 2.0, size.y / 2.0));
+    render_inline(&figure, size)
 }
 
 /// Renders a figure that screen readers skip.

@@ -1,6 +1,7 @@
 //! The table of log slots below the stage, and screen reader descriptions of clients.
 
-use super::figure::{data_value, value_class};
+use super::figure::{data_value, render_entry, value_class};
+use crate::page::browser::platform;
 use crate::page::state::model::Shared;
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
@@ -9,7 +10,9 @@ use paxos_engine::specs::ProtocolName;
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::drawing::stage::log::rival_choice;
 use paxos_presentation::drawing::stage::protocol::{ClientFaces, established_ballot, log_words};
-use paxos_presentation::drawing::tables::log::{EntryState, LogCell, columns_in, server_rows, short_name};
+use paxos_presentation::drawing::tables::log::{columns_in, entry_width, server_rows, short_name};
+use paxos_presentation::drawing::entry::{DrawnEntry, EntryState, FULL_SIZE, SMALL_SIZE};
+use paxos_presentation::drawing::points::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::choice::LogColorWords;
 use paxos_presentation::i18n::course::QuestionWords;
@@ -66,16 +69,21 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
         })
     };
     let different = props.different;
+    // A frame shows nothing but the log, so it has room for two lines.
+    let height = if platform::is_embedded() { FULL_SIZE.y } else { SMALL_SIZE.y };
+    let entry_size = Point::new(entry_width(view, height, in_sight, &colors), height);
+    let style = format!("--rows:{};--columns:{}", server_rows(view), log.slots.len());
     let part = |view: &Shared<View>, row| RowCellsProps {
         view: view.clone(),
         row,
         in_sight,
+        entry_size,
         lang: *lang,
         different,
         colors: colors.clone(),
     };
     html! {
-        <div class={classes!("log", log.slots.is_empty().then_some("is-blank"))}>
+        <div class={classes!("log", log.slots.is_empty().then_some("is-blank"))} {style}>
             <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={words.caption} aria-busy={deferred.then_some("true")} {onscroll}>
                 { table(view, *lang, |row| html! {
                     <>
@@ -141,6 +149,7 @@ struct RowCellsProps {
     row: LogRow,
     /// The number of trailing columns that are visible.
     in_sight: usize,
+    entry_size: Point,
     lang: Lang,
     colors: ValueColors,
     different: Option<Slot>,
@@ -163,7 +172,7 @@ impl RowCellsProps {
                 { match self.row {
                     LogRow::Slots => html! { <th scope="col" key={column}>{ slot }</th> },
                     LogRow::Chosen => self.chosen(column, slot, seen, titled),
-                    LogRow::Server(index) => self.cell(column, seen.servers.get(index), titled),
+                    LogRow::Server(index) => self.cell(column, seen.servers.get(index).unwrap_or(&CellView::Empty)),
                 } }
             }
         }
@@ -195,35 +204,30 @@ impl RowCellsProps {
         }
     }
 
-    fn cell(&self, column: usize, cell: Option<&CellView>, titled: bool) -> Html {
-        let (words, tooltips) = (LogWords::of(self.lang), log_words(self.view.protocol, self.lang));
-        let Some(LogCell { id, entry, state, is_applied }) = cell.and_then(|it| LogCell::of(self.view.protocol, it))
-        else {
-            return match cell {
-                Some(CellView::Snapshot) => {
-                    html! { <td key={column} class="log-cell is-snapshot" title={words.cell_snapshot} aria-label={words.cell_snapshot}></td> }
-                }
-                _ => html! { <td key={column} class="log-cell is-empty" aria-label={words.cell_empty}></td> },
-            };
+    fn cell(&self, column: usize, cell: &CellView) -> Html {
+        let words = LogWords::of(self.lang);
+        let templates = log_words(self.view.protocol, self.lang);
+        let entry = DrawnEntry::of_cell(self.view.protocol, cell, &self.colors);
+        let (class, template) = match entry.state {
+            EntryState::Empty => ("is-empty", words.cell_empty),
+            EntryState::Late => ("is-late", templates.late),
+            EntryState::LateAndApplied => ("is-late is-done", templates.late_applied),
+            EntryState::Stored => ("", templates.stored),
+            EntryState::Applied => ("is-done", templates.applied),
+            EntryState::Struck => ("is-gone", templates.gone),
+            EntryState::Snapshot => ("is-snapshot", words.cell_snapshot),
         };
-        let (class, template) = match state {
-            EntryState::Stored => (None, if is_applied { tooltips.applied } else { tooltips.stored }),
-            EntryState::Late => (Some("is-late"), if is_applied { tooltips.late_applied } else { tooltips.late }),
-            EntryState::Gone => (Some("is-gone"), tooltips.gone),
+        let command = match cell {
+            CellView::Vote { entry, .. } | CellView::Late { entry, .. } | CellView::Gone { entry, .. } => {
+                entry_text(entry, self.lang)
+            }
+            CellView::Empty | CellView::Snapshot => String::new(),
         };
-        let (value, is_gone) = (DrawnValue::of_entry(entry, &self.colors), state == EntryState::Gone);
-        let class = classes!(
-            "log-cell",
-            class,
-            value_class(Some(&value).filter(|_| !is_gone)),
-            is_applied.then_some("is-done")
-        );
-        let title =
-            titled.then(|| fill(template, &[("entry", &entry_text(entry, self.lang)), ("ballot", &id), ("zxid", &id)]));
+        let name = fill(template, &[("entry", &command), ("ballot", &entry.id), ("zxid", &entry.id)]);
         html! {
-            <td key={column} {class} {title} data-value={data_value(Some(&value))}>
-                <small>{id}</small>
-                if is_gone { <del>{ self.short(entry) }</del> } else { { self.short(entry) } }
+            <td key={column} class={classes!("log-cell", class)} title={(cell != &CellView::Empty).then(|| name.clone())} aria-label={name}
+                data-value={data_value(entry.value.as_ref())}>
+                { render_entry(&entry, self.entry_size) }
             </td>
         }
     }

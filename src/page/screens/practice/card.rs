@@ -3,7 +3,9 @@
 use super::lesson_link;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
+use crate::page::panels::stage::figure::render_entry;
 use crate::page::state::RunAction;
+use paxos_presentation::drawing::entry::{DrawnEntry, EntryState, SMALL_SIZE};
 use crate::page::state::model::Shared;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::values::colored;
@@ -81,7 +83,8 @@ fn row_content(row: &Row, numbers_slots: bool, note: Html, lang: Lang) -> Html {
     let terms: Vec<_> = row.terms.iter().map(u32::to_string).collect();
     let name = fill(PracticeWords::of(lang).log, &[("terms", &terms.join(", ")), ("slot", &row.first_slot)]);
     let entry = |(slot, term): (usize, &u32)| {
-        html! { <b class={format!("term-{}", term % 4)}>{*term}if numbers_slots { <small>{slot}</small> }</b> }
+        let drawn = render_entry(&DrawnEntry::bare(EntryState::Stored, term), SMALL_SIZE);
+        html! { <b>{drawn}if numbers_slots { <small>{slot}</small> }</b> }
     };
     html! {
         <>

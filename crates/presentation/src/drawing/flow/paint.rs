@@ -347,7 +347,7 @@ impl<'a> Painter<'a> {
                         Depth::Ribbons,
                         Brush::line(Paint::Edge, 2.0).faint(Opacity::percent(20)),
                         None,
-                        &hatching(area),
+                        &area.hatching(),
                     );
                 }
                 [Some(Brush::line(Paint::Edge, 1.0).dashed("4 4")), None]
@@ -435,20 +435,4 @@ impl Layout {
             _ => way.line.end,
         }
     }
-}
-
-/// Returns diagonal lines that fill a box. They keep their places however the box is cut.
-fn hatching(area: Area) -> String {
-    const PITCH: f64 = 9.0;
-    let left = area.middle.x - area.half_width;
-    let right = area.middle.x + area.half_width;
-    let top = area.middle.y - area.half_height + 1.0;
-    let bottom = area.middle.y + area.half_height - 1.0;
-    let sums = ((left + top) / PITCH).ceil() as i64..=((right + bottom) / PITCH) as i64;
-    let diagonal = |sum: f64| {
-        let from = left.max(sum - bottom);
-        let to = right.min(sum - top);
-        line(Point::new(from, sum - from), Point::new(to, sum - to))
-    };
-    sums.map(|index| diagonal(index as f64 * PITCH)).collect()
 }

@@ -11,7 +11,7 @@ use super::node::{NodeBody, place_nodes};
 use super::scene::{AnnotationCache, SceneInput};
 use super::scope::{StageScope, values_only};
 use super::token::{Token, Wording, tokens};
-use super::tray::CellState;
+use crate::drawing::entry::EntryState;
 use crate::course;
 use crate::drawing::area::Area;
 use crate::drawing::brush::Brush;
@@ -227,14 +227,14 @@ fn heads_show_the_roles_and_trays_the_same_slots() {
         }
         NodeBody::Client { .. } => None,
     });
-    let [committed, stored, empty] = [CellState::Committed, CellState::Stored, CellState::Empty];
+    let [committed, stored, empty] = [EntryState::Applied, EntryState::Stored, EntryState::Empty];
     let expected = [
         (Stance::Leader, vec![committed, committed, stored, empty]),
         (Stance::Follower, vec![committed, committed, empty, empty]),
         // A crash empties the head, so the server no longer knows what is committed.
         (Stance::Crashed, vec![stored, stored, empty, empty]),
     ];
-    assert_eq!(described.collect::<Vec<(Stance, Vec<CellState>)>>(), expected);
+    assert_eq!(described.collect::<Vec<(Stance, Vec<EntryState>)>>(), expected);
 }
 
 #[test]

@@ -1,15 +1,15 @@
 //! A server's tray, which stands for its disk. It shows the end of the log, or the vote of a single decision.
 
-use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, fitted, sign};
+use super::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, sign};
 use super::geometry::{MAX_SMALL_CLUSTER, Point};
 use super::protocol::entry_id;
 use super::size::{CELL_GAP, LIP, ServerSize};
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Paint};
 use crate::drawing::draw::text_width;
+use crate::drawing::entry::{DrawnEntry, EntryState, FULL_SIZE};
 use crate::drawing::hues::DrawnValue;
 use crate::i18n::Lang;
-use crate::i18n::abridge::abridged;
 use crate::i18n::choice::ChoiceWords;
 use crate::i18n::fill::fill;
 use crate::i18n::stage::RoleWords;
@@ -22,33 +22,12 @@ use std::ops::Range;
 
 /// A small cylinder.
 pub(super) const DISK_SIGN: &str = "m-4-2.8c0-2.2 8-2.2 8 0s-8 2.2-8 0v5.6c0 2.2 8 2.2 8 0v-5.6m-8 2.8c0 2.2 8 2.2 8 0";
-/// The text of a cell that holds a no-op.
-const NO_OP: &str = "∅";
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum CellState {
-    Empty,
-    /// The entry has not reached the disk yet.
-    Late,
-    Stored,
-    /// The server knows that the entry is committed.
-    Committed,
-    /// A snapshot covers the slot.
-    Snapshot,
-}
-
-#[derive(Clone, PartialEq, Debug)]
-pub struct Cell {
-    pub state: CellState,
-    pub text: String,
-    /// The number of bytes at the start of the text that a different command nearby has too.
-    shared: usize,
-    pub value: Option<DrawnValue>,
-}
+/// The room around the entries of a log, which need their height for two lines.
+const ENTRY_MARGIN: f64 = 2.5;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Tray {
-    pub cells: Vec<Cell>,
+    pub cells: Vec<DrawnEntry>,
     /// The ballot of a single decision's vote, in a long and a short form. It stands beside the only cell.
     pub ballot: Option<[String; 2]>,
     /// The promise, the term or the epoch.
@@ -84,7 +63,7 @@ pub(super) fn shown_slots(log: &LogView, size: &ServerSize) -> Range<Slot> {
     let length = log.slots.iter().rposition(|slot| slot.servers.iter().any(has_entry)).map_or(0, |last| last + 1);
     let fits = |count: &usize| {
         let cells = log.slots[length.saturating_sub(*count)..length].iter().flat_map(|slot| &slot.servers);
-        cells.filter_map(entry_of).all(|entry| text_width(entry_text(entry), size.text) <= text_room(size, *count))
+        cells.filter_map(entry_of).all(|entry| text_width(entry_text(entry), MIN_FONT_SIZE) <= text_room(size, *count))
     };
     let fewest = size.cells.min(2);
     let count = (fewest..=size.cells).rev().find(fits).unwrap_or(fewest) as Slot;
@@ -98,7 +77,7 @@ fn entry_of(cell: &CellView) -> Option<&EntryView> {
 
 fn entry_text(entry: &EntryView) -> &str {
     match entry {
-        EntryView::NoOp => NO_OP,
+        EntryView::NoOp => "",
         EntryView::Command { operation, .. } => operation.as_str(),
     }
 }
@@ -108,74 +87,7 @@ fn cell_width(size: &ServerSize, count: usize) -> f64 {
 }
 
 fn text_room(size: &ServerSize, count: usize) -> f64 {
-    cell_width(size, count) - 4.0
-}
-
-fn shared_start(one: &str, other: &str) -> usize {
-    one.chars().zip(other.chars()).take_while(|(one, other)| one == other).map(|(it, _)| it.len_utf8()).sum()
-}
-
-/// Shortens a text to a width. If its start would not reach past the `shared` bytes, keeps a later part instead.
-fn fitted_apart(text: &str, shared: usize, size: f64, width: f64) -> String {
-    const SEPARATORS: [char; 3] = [' ', '/', '='];
-    let fits = |form: &str| text_width(form, size) <= width;
-    let difference = text[shared..].split(SEPARATORS).find(|part| !part.is_empty()).unwrap_or_default();
-    let start = text.len() - text[shared..].trim_start_matches(SEPARATORS).len();
-    let word = &text[text[..start].rfind(SEPARATORS).map_or(0, |at| at + 1)..start + difference.len()];
-    let differs = |form: &str| form.to_ascii_lowercase().contains(&difference.to_ascii_lowercase());
-    let whole_parts = abridged(text, |form| differs(form) && fits(form)).or_else(|| abridged(word, fits));
-    let is_legible = |cut: &String| cut.trim_matches('…').chars().count() >= MIN_FRAGMENT_LETTERS;
-    whole_parts.or_else(|| Some(cut_apart(text, shared, size, width)).filter(is_legible)).unwrap_or_default()
-}
-
-fn cut_apart(text: &str, shared: usize, size: f64, width: f64) -> String {
-    let start = fitted(text, size, width);
-    if start == text || start.trim_end_matches('…').len() > shared {
-        return start;
-    }
-    // The part begins with the word or the step of a path that differs, if the difference then fits.
-    let word = text[..shared].rfind([' ', '=']).map(|at| at + 1).max(text[..shared].rfind('/')).unwrap_or(0);
-    let part = |from: usize| fitted(&format!("…{}", text[from..].trim_start()), size, width);
-    let from_word = part(word);
-    if shared == text.len() || from_word.trim_matches('…').len() > shared - word { from_word } else { part(shared) }
-}
-
-/// A shorter piece of a word says nothing, so its cell has only a colour.
-const MIN_FRAGMENT_LETTERS: usize = 6;
-
-impl Cell {
-    const EMPTY: Self = Self { state: CellState::Empty, text: String::new(), shared: 0, value: None };
-
-    fn of(cell: &CellView, rivals: &[&str], colors: &ValueColors) -> Self {
-        let state = match cell {
-            CellView::Vote { applied: true, .. } => CellState::Committed,
-            CellView::Vote { .. } => CellState::Stored,
-            CellView::Late { .. } => CellState::Late,
-            CellView::Snapshot => CellState::Snapshot,
-            CellView::Empty | CellView::Gone { .. } => CellState::Empty,
-        };
-        let entry = entry_of(cell);
-        let text = entry.map(entry_text).unwrap_or_default().to_owned();
-        let shared = rivals.iter().filter(|it| **it != text).map(|it| shared_start(&text, it)).max().unwrap_or(0);
-        Self { state, text, shared, value: entry.map(|entry| DrawnValue::of_entry(entry, colors)) }
-    }
-
-    fn draw(&self, figure: &mut Figure, area: Area, size: f64) {
-        let outlined = Brush::shape(Paint::Memory, Paint::Value, 1.5);
-        let (brush, paint) = match self.state {
-            CellState::Empty => (Brush::line(Paint::DiskEdge, 1.0).dashed("2 3"), Paint::Dim),
-            CellState::Late => (outlined.dashed("2 4"), Paint::Value),
-            CellState::Stored => (outlined, Paint::Value),
-            CellState::Committed => (Brush::solid(Paint::Value), Paint::OnFill),
-            CellState::Snapshot => (Brush::solid(Paint::DiskEdge), Paint::Ink),
-        };
-        figure.add_colored(brush, area.padded(-0.5).rounded_path(5.0), self.value.as_ref());
-        if !self.text.is_empty() {
-            let text = fitted_apart(&self.text, self.shared, size, 2.0 * area.half_width - 4.0);
-            let text = StageText::new(area.middle, text, size, Emphasis::Strong);
-            figure.texts.push(text.naming(self.value.clone()).painted(paint));
-        }
-    }
+    cell_width(size, count) - 5.0
 }
 
 impl Tray {
@@ -215,17 +127,18 @@ impl Tray {
             [first, _, .., last] => format!("{first} … {last}"),
             few => few.join(", "),
         };
-        let cells = slots.map(|slot| cell(slot).map_or(Cell::EMPTY, |cell| Cell::of(cell, &rivals, colors))).collect();
+        let on_disk = |slot| cell(slot).filter(|cell| !matches!(cell, CellView::Gone { .. })).unwrap_or(&CellView::Empty);
+        let cells = slots.map(|slot| DrawnEntry::of_cell(protocol, on_disk(slot), colors).apart_from(&rivals)).collect();
         Self { cells, ballot: None, note, slots: range }
     }
 
     pub(super) fn of_vote(node: &NodeView, note: String, colors: &ValueColors, lang: Lang) -> Self {
         let Some(vote) = &node.disk_vote else {
             let ballot = [ChoiceWords::of(lang).no_vote.to_owned(), String::new()];
-            return Self { cells: vec![Cell::EMPTY], ballot: Some(ballot), note, slots: String::new() };
+            let cells = vec![DrawnEntry::bare(EntryState::Empty, "")];
+            return Self { cells, ballot: Some(ballot), note, slots: String::new() };
         };
-        let value = Some(DrawnValue::new(&vote.value, colors));
-        let cell = Cell { state: CellState::Stored, text: vote.value.to_string(), shared: 0, value };
+        let cell = DrawnEntry::new(EntryState::Stored, "", DrawnValue::new(&vote.value, colors));
         let ballot = [fill(RoleWords::of(lang).in_ballot, &[("ballot", &vote.ballot)]), vote.ballot.to_string()];
         Self { cells: vec![cell], ballot: Some(ballot), note, slots: String::new() }
     }
@@ -247,17 +160,19 @@ impl Tray {
             Some(_) if size.cells > 1 => 0.54 * cell_width(size, 1),
             _ => cell_width(size, self.cells.len()),
         };
-        let y = top + size.cell.1 / 2.0;
+        let growth = if self.ballot.is_some() { 0.0 } else { 2.0 * (size.padding - ENTRY_MARGIN) + 0.15 * size.foot };
+        let height = (size.cell.1 + growth).min(FULL_SIZE.y);
+        let y = top + height / 2.0 - (0.6 * (height - size.cell.1)).min(size.padding - ENTRY_MARGIN);
         for (index, cell) in self.cells.iter().enumerate() {
             let middle = Point::new(left + index as f64 * (width + CELL_GAP) + width / 2.0, y);
-            cell.draw(figure, Area::new(middle, width / 2.0, size.cell.1 / 2.0), size.text);
+            cell.draw(figure, Area::new(middle, width / 2.0, height / 2.0));
         }
         if size.foot == 0.0 {
             return;
         }
         let mut ballots = self.ballot.iter().flatten();
         figure.texts.extend(ballots.find_map(|text| right_aligned(text, left + width + 2.0, Point::new(-left, y))));
-        let y = area.middle.y + area.half_height - (size.foot + size.padding) / 2.0;
+        let y = (y + height / 2.0 + area.middle.y + area.half_height) / 2.0;
         // On a small tray, the sign gives way to a long note. The smallest keep only its number.
         let is_too_long =
             size.cells == 1 && text_width(&self.note, MIN_FONT_SIZE) > 2.0 * area.half_width - size.padding;
@@ -283,24 +198,4 @@ fn right_aligned(text: &str, left: f64, end: Point) -> Option<StageText> {
     let width = text_width(text, MIN_FONT_SIZE);
     let at = Point::new(end.x - width / 2.0, end.y);
     (width > 0.0 && end.x - width >= left).then(|| StageText::new(at, text.to_owned(), MIN_FONT_SIZE, Emphasis::Dim))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_shortened_command_keeps_what_tells_it_from_another() {
-        for (text, other, expected) in [
-            ("x=blue", "x=red", "x=blue"),
-            ("delete /lock", "create /lock", "delete"),
-            ("create /file", "create /dir", "/file"),
-            ("set /count 12", "set /count 11", "12"),
-            ("create /queue/job-b", "create /queue/job-a", "job-b"),
-            ("createSession", "create /a2 hello", "session"),
-            ("create /a2 hello", "createSession", "/a2"),
-        ] {
-            assert_eq!(fitted_apart(text, shared_start(text, other), 11.0, 45.0), expected);
-        }
-    }
 }

@@ -1,16 +1,17 @@
 //! The log as a table, with a column per slot and a row per server.
 
-use crate::drawing::stage::protocol::entry_id;
+use crate::drawing::entry::DrawnEntry;
 use crate::i18n::Lang;
 use crate::i18n::naming::shortened;
 use crate::i18n::words::log::LogWords;
-use paxos_engine::specs::ProtocolName;
-use paxos_session::{CellView, EntryView, View};
+use paxos_session::history::value_colors::ValueColors;
+use paxos_session::{EntryView, View};
 
 /// With more servers than this, the table shows only the row of chosen values.
 const MAX_SERVER_ROWS: usize = 9;
 /// The least width of a column, in pixels.
 const MIN_COLUMN_WIDTH: f64 = 56.0;
+const MIN_ENTRY_WIDTH: f64 = 52.0;
 
 pub fn server_rows(view: &View) -> usize {
     Some(usize::from(view.node_count)).filter(|count| *count <= MAX_SERVER_ROWS).unwrap_or(0)
@@ -31,34 +32,15 @@ pub fn short_name(view: &View, entry: &EntryView, columns: usize, lang: Lang) ->
     shortened(name, if is_roomy { 18 } else { 9 })
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum EntryState {
-    Stored,
-    Late,
-    Gone,
-}
-
-/// A server's entry in a slot.
-pub struct LogCell<'a> {
-    /// Its ballot, term or zxid.
-    pub id: String,
-    pub entry: &'a EntryView,
-    pub state: EntryState,
-    pub is_applied: bool,
-}
-
-impl<'a> LogCell<'a> {
-    /// Returns `None` for an empty slot, and for one in a snapshot.
-    pub fn of(protocol: ProtocolName, cell: &'a CellView) -> Option<Self> {
-        let (ballot, counter, entry, state, is_applied) = match cell {
-            CellView::Vote { ballot, counter, entry, applied } => {
-                (ballot, counter, entry, EntryState::Stored, *applied)
-            }
-            CellView::Late { ballot, counter, entry, applied } => (ballot, counter, entry, EntryState::Late, *applied),
-            CellView::Gone { ballot, counter, entry } => (ballot, counter, entry, EntryState::Gone, false),
-            CellView::Snapshot | CellView::Empty => return None,
-        };
-        let id = entry_id(protocol, *ballot, *counter).unwrap_or_else(|| ballot.to_string());
-        Some(Self { id, entry, state, is_applied })
+/// Returns the width that all entries get in boxes of this height. A log with few slots has room for longer names.
+pub fn entry_width(view: &View, height: f64, columns: usize, colors: &ValueColors) -> f64 {
+    let Some(log) = &view.log else { return MIN_ENTRY_WIDTH };
+    let command_room = if 3 * log.slots.len() <= columns { 116.0 } else { 58.0 };
+    let mut width = MIN_ENTRY_WIDTH;
+    for slot in &log.slots {
+        for cell in slot.servers.iter().take(server_rows(view)) {
+            width = width.max(DrawnEntry::of_cell(view.protocol, cell, colors).width(height, command_room));
+        }
     }
+    width
 }

@@ -1,0 +1,244 @@
+//! The one drawing of a log entry: its term, ballot or zxid above its command. Hollow is stored, and filled is applied.
+//!
+//! A low box has both on one line, and a small one only the id. The colour is always the command's.
+
+use super::area::Area;
+use super::brush::{Brush, Opacity, Paint};
+use super::draw::{path, text_width};
+use super::hues::DrawnValue;
+use super::points::Point;
+use super::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText, fitted};
+use super::stage::protocol::entry_id;
+use crate::i18n::abridge::abridged;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::history::value_colors::ValueColors;
+use paxos_session::{CellView, EntryView};
+
+pub const FULL_SIZE: Point = Point { x: 43.0, y: 32.0 };
+pub const SMALL_SIZE: Point = Point { x: 25.0, y: 20.0 };
+/// A lower box has a single line.
+pub const MIN_TWO_LINE_HEIGHT: f64 = 26.0;
+/// The room beside the letters, on both sides together.
+const PADDING: f64 = 5.0;
+/// The room between the id and the command on one line.
+const SPACE: f64 = 4.0;
+/// Bold type is this much wider.
+const BOLD: f64 = 1.06;
+/// A shorter piece of a word says nothing, so its entry has only a colour.
+const MIN_FRAGMENT_LETTERS: usize = 6;
+/// Stands for a no-op that has no id either.
+const NO_OP: &str = "∅";
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EntryState {
+    Empty,
+    /// The entry has not reached the disk yet.
+    Late,
+    /// The server has run the entry, although it has not reached the disk.
+    LateAndApplied,
+    Stored,
+    Applied,
+    /// The server had the entry, and has lost or overwritten it.
+    Struck,
+    /// A snapshot covers the slot.
+    Snapshot,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct DrawnEntry {
+    pub state: EntryState,
+    /// The term, the ballot or the zxid.
+    pub id: String,
+    /// A no-op has none.
+    pub command: String,
+    pub value: Option<DrawnValue>,
+    /// Whether a step of a chain compares this entry.
+    pub decides: bool,
+    /// The number of bytes at the start of the command that a different command nearby has too.
+    shared: usize,
+}
+
+impl DrawnEntry {
+    /// Returns a box without a command.
+    pub fn bare(state: EntryState, id: impl ToString) -> Self {
+        Self { state, id: id.to_string(), command: String::new(), value: None, decides: false, shared: 0 }
+    }
+
+    pub fn new(state: EntryState, id: impl ToString, value: DrawnValue) -> Self {
+        let is_no_op = value == DrawnValue::of_entry(&EntryView::NoOp, &ValueColors::default());
+        let bare = Self::bare(state, id);
+        let command = match is_no_op {
+            true if bare.id.is_empty() => NO_OP,
+            true => "",
+            false => value.name.as_str(),
+        };
+        Self { command: command.to_owned(), value: Some(value), ..bare }
+    }
+
+    pub fn of_cell(protocol: ProtocolName, cell: &CellView, colors: &ValueColors) -> Self {
+        let (state, ballot, counter, entry) = match cell {
+            CellView::Empty => return Self::bare(EntryState::Empty, ""),
+            CellView::Snapshot => return Self::bare(EntryState::Snapshot, ""),
+            CellView::Vote { ballot, counter, entry, applied } => {
+                (if *applied { EntryState::Applied } else { EntryState::Stored }, ballot, counter, entry)
+            }
+            CellView::Late { ballot, counter, entry, applied } => {
+                (if *applied { EntryState::LateAndApplied } else { EntryState::Late }, ballot, counter, entry)
+            }
+            CellView::Gone { ballot, counter, entry } => (EntryState::Struck, ballot, counter, entry),
+        };
+        let id = entry_id(protocol, *ballot, *counter).unwrap_or_else(|| ballot.to_string());
+        Self::new(state, id, DrawnValue::of_entry(entry, colors))
+    }
+
+    /// Makes a shortened command keep what tells it from these others.
+    pub fn apart_from(self, rivals: &[&str]) -> Self {
+        let others = rivals.iter().filter(|rival| **rival != self.command);
+        let shared = others.map(|rival| shared_start(&self.command, rival)).max().unwrap_or(0);
+        Self { shared, ..self }
+    }
+
+    /// Whether the server has the entry.
+    pub fn is_present(&self) -> bool {
+        !matches!(self.state, EntryState::Empty | EntryState::Struck | EntryState::Snapshot)
+    }
+
+    /// Returns the width of the smallest box that shows the id.
+    pub fn small_width(&self) -> f64 {
+        SMALL_SIZE.x.max((self.id_width() + PADDING + 1.0).ceil())
+    }
+
+    /// Returns the width that a box of this height needs, if the command may take up to `command_room`.
+    pub fn width(&self, height: f64, command_room: f64) -> f64 {
+        let command = text_width(&self.command_within(command_room), MIN_FONT_SIZE);
+        let text = if height >= MIN_TWO_LINE_HEIGHT { command } else { self.id_width() + SPACE + command };
+        let least = if height >= MIN_TWO_LINE_HEIGHT { FULL_SIZE.x } else { SMALL_SIZE.x };
+        (text + PADDING + 3.0).ceil().max(least).max(self.small_width())
+    }
+
+    fn id_width(&self) -> f64 {
+        text_width(&self.id, MIN_FONT_SIZE) * BOLD
+    }
+
+    fn command_within(&self, width: f64) -> String {
+        if self.command.is_empty() { String::new() } else { fitted_apart(&self.command, self.shared, width) }
+    }
+
+    /// Draws the entry. Callers may join the paths that look alike, because their order never varies.
+    pub fn draw(&self, figure: &mut Figure, area: Area) {
+        let outlined = Brush::shape(Paint::Memory, Paint::Value, 1.5).named("entry");
+        let (brush, paint) = match self.state {
+            EntryState::Empty => (Brush::line(Paint::Edge, 1.0).dashed("2 3").faint(Opacity::percent(70)), Paint::Dim),
+            EntryState::Late => (outlined.dashed("1 3"), Paint::Value),
+            EntryState::LateAndApplied => (Brush { fill: Paint::Disk, ..outlined.dashed("1 3") }, Paint::Value),
+            EntryState::Stored => (outlined, Paint::Value),
+            EntryState::Applied => (Brush { fill: Paint::Value, ..outlined }, Paint::OnFill),
+            EntryState::Struck => (outlined.wide(1.1).dashed("3 3"), Paint::Value),
+            EntryState::Snapshot => (Brush::shape(Paint::Disk, Paint::DiskEdge, 1.0), Paint::Ink),
+        };
+        let value = self.value.as_ref();
+        if self.decides {
+            figure.add(Brush::line(Paint::Highlight, 3.0).named("entry-decides"), area.padded(1.5).rounded_path(6.5));
+        }
+        figure.add_colored(brush, area.padded(-0.75).rounded_path(4.5), value);
+        if self.state == EntryState::Snapshot {
+            figure.add(Brush::line(Paint::DiskEdge, 1.5), area.padded(-1.5).hatching());
+        }
+        if self.state == EntryState::Struck {
+            let Area { middle, half_width, half_height } = area.padded(-2.5);
+            let ends = [-1.0, 1.0].map(|sign| Point::new(middle.x + sign * half_width, middle.y - sign * half_height));
+            figure.add_colored(Brush::line(Paint::Value, 1.25).named("entry-struck"), path(&ends, false), value);
+        }
+        for (at, text, emphasis) in self.lines(area) {
+            let text = StageText { bold_from: Some(text.len()), ..StageText::new(at, text, MIN_FONT_SIZE, emphasis) };
+            figure.texts.push(text.naming(self.value.clone()).painted(paint));
+        }
+    }
+
+    /// Returns the texts that the box has room for, each with its centre.
+    fn lines(&self, area: Area) -> Vec<(Point, String, Emphasis)> {
+        let at = |x: f64, y: f64| Point::new(area.middle.x + x, area.middle.y + y);
+        let room = 2.0 * area.half_width - PADDING;
+        if self.id.is_empty() {
+            let command = Some(self.command_within(room)).filter(|command| !command.is_empty());
+            return Vec::from_iter(command.map(|command| (area.middle, command, Emphasis::Strong)));
+        }
+        let has_two_lines = 2.0 * area.half_height >= MIN_TWO_LINE_HEIGHT;
+        let command = self.command_within(if has_two_lines { room } else { room - self.id_width() - SPACE });
+        let id = self.id.clone();
+        if command.is_empty() {
+            return vec![(area.middle, id, Emphasis::Strong)];
+        }
+        let [first, second] = if has_two_lines {
+            let apart = (0.42 * area.half_height).min(6.5);
+            [at(0.0, -apart), at(0.0, apart)]
+        } else {
+            let command_width = text_width(&command, MIN_FONT_SIZE);
+            [at(-(command_width + SPACE) / 2.0, 0.0), at((self.id_width() + SPACE) / 2.0, 0.0)]
+        };
+        vec![(first, id, Emphasis::Strong), (second, command, Emphasis::Plain)]
+    }
+}
+
+fn shared_start(one: &str, other: &str) -> usize {
+    one.chars().zip(other.chars()).take_while(|(one, other)| one == other).map(|(it, _)| it.len_utf8()).sum()
+}
+
+/// Shortens a text to a width. If its start would not reach past the `shared` bytes, keeps a later part instead.
+fn fitted_apart(text: &str, shared: usize, width: f64) -> String {
+    const SEPARATORS: [char; 3] = [' ', '/', '='];
+    let fits = |form: &str| text_width(form, MIN_FONT_SIZE) <= width;
+    let difference = text[shared..].split(SEPARATORS).find(|part| !part.is_empty()).unwrap_or_default();
+    let start = text.len() - text[shared..].trim_start_matches(SEPARATORS).len();
+    let word = &text[text[..start].rfind(SEPARATORS).map_or(0, |at| at + 1)..start + difference.len()];
+    let differs = |form: &str| form.to_ascii_lowercase().contains(&difference.to_ascii_lowercase());
+    let whole_parts = abridged(text, |form| differs(form) && fits(form)).or_else(|| abridged(word, fits));
+    let is_legible = |cut: &String| cut.trim_matches('…').chars().count() >= MIN_FRAGMENT_LETTERS;
+    whole_parts.or_else(|| Some(cut_apart(text, shared, width)).filter(is_legible)).unwrap_or_default()
+}
+
+fn cut_apart(text: &str, shared: usize, width: f64) -> String {
+    let start = fitted(text, MIN_FONT_SIZE, width);
+    if start == text || start.trim_end_matches('…').len() > shared {
+        return start;
+    }
+    // The part begins with the word or the step of a path that differs, if the difference then fits.
+    let word = text[..shared].rfind([' ', '=']).map(|at| at + 1).max(text[..shared].rfind('/')).unwrap_or(0);
+    let part = |from: usize| fitted(&format!("…{}", text[from..].trim_start()), MIN_FONT_SIZE, width);
+    let from_word = part(word);
+    if shared == text.len() || from_word.trim_matches('…').len() > shared - word { from_word } else { part(shared) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use paxos_engine::node::Value;
+
+    #[test]
+    fn a_shortened_command_keeps_what_tells_it_from_another() {
+        for (text, other, expected) in [
+            ("x=blue", "x=red", "x=blue"),
+            ("delete /lock", "create /lock", "delete"),
+            ("create /file", "create /dir", "/file"),
+            ("set /count 12", "set /count 11", "12"),
+            ("create /queue/job-b", "create /queue/job-a", "job-b"),
+            ("createSession", "create /a2 hello", "session"),
+            ("create /a2 hello", "createSession", "/a2"),
+            ("closeSession /lock", "createSession", "close"),
+        ] {
+            assert_eq!(fitted_apart(text, shared_start(text, other), 45.0), expected);
+        }
+    }
+
+    #[test]
+    fn a_smaller_box_gives_up_the_command_and_keeps_the_term() {
+        let value = DrawnValue { name: Value::new_unchecked("x=1"), hue: None };
+        let entry = DrawnEntry::new(EntryState::Stored, 3, value);
+        let lines = |size: Point| entry.lines(Area::new(Point::new(0.0, 0.0), size.x / 2.0, size.y / 2.0));
+        let [(id, ..), (command, ..)] = lines(FULL_SIZE)[..] else { panic!("two lines") };
+        assert!(id.x == command.x && id.y < command.y);
+        let [(id, ..), (command, ..)] = lines(Point::new(56.0, 18.0))[..] else { panic!("two words") };
+        assert!(id.x < command.x && id.y == command.y);
+        assert_eq!(lines(SMALL_SIZE), [(Point::new(0.0, 0.0), "3".to_owned(), Emphasis::Strong)]);
+    }
+}
