@@ -18,6 +18,7 @@ use crate::departures::{departures, with_departures};
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::fixed::{HEIGHTS, UPRIGHT_HEIGHT, WIDTHS};
+use paxos_presentation::drawing::logs::Cluster;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
 use paxos_presentation::drawing::options::FrameView;
 use paxos_presentation::drawing::stage::geometry::{Point, Ring};
@@ -273,9 +274,13 @@ fn draw_flow(
 ) {
     let (run, chain) = (content.run, content.explanation.map(|it| &it.chain));
     let has_switch = is_editable(run, options) && chain.is_none();
-    let has_gutter = Frame::new(width, height, &chart.lanes).has_wide_gutter();
+    let has_gutter = Frame::new(width, height, chart).has_wide_gutter();
     let top = if has_switch && !has_gutter { SWITCH_HEIGHT } else { 0.0 };
-    let layout = Layout::new(chart.clone(), Frame::new(width, height - top - 1.0, &chart.lanes));
+    let frame = Frame::new(width, height - top - 1.0, chart);
+    let layout = match chain {
+        Some(chain) => Layout::around_chain(chart.clone(), frame, chain),
+        None => Layout::new(chart.clone(), frame),
+    };
     let (frame, view, panel) = (&layout.frame, run.view(), pen.palette.panel);
     let (seen, across) = frame.split(Point::new(width, height - top));
     let outcome = chain.and_then(|chain| layout.number_places(chain).into_iter().flatten().next_back());
@@ -306,11 +311,11 @@ fn draw_flow(
         clipped(pen, whole, &|pen| draw_figure(pen, &layout.dots(cursor)));
     }
     if offset > 0.0 {
-        let Point { x, y } = frame.point(frame.lanes_start(), across);
+        let Point { x, y } = frame.gutter_size();
         Rect::new(0.0, 0.0, x, y).draw(pen, 0.0, panel, "");
     }
-    let nodes = chain.map_or(view.nodes, |chain| run.view_at(chain.outcome.event + 1).nodes);
-    draw_figure(pen, &layout.heads(&nodes));
+    let cluster = chain.map_or(Cluster::of_view(&view), |chain| Cluster::at(run.history(), chain.outcome.event + 1));
+    draw_figure(pen, &layout.heads(&cluster, chain.map(|chain| &chain.outcome)));
     draw_figure(pen, &layout.scrolled_words(offset, cursor));
     pen.svg.close("g");
 }

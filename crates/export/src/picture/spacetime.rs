@@ -4,6 +4,7 @@ use super::figure::draw_figure;
 use super::pen::{Pen, TextStyle};
 use super::svg::Svg;
 use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::logs::Cluster;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, MAX_CHARTED_EVENTS, Tense};
 use paxos_presentation::drawing::palette::{DARK, LIGHT};
 use paxos_presentation::drawing::stage::geometry::Point;
@@ -38,7 +39,7 @@ pub fn spacetime_svg(history: RunHistory<'_>, view: &View, options: &SvgOptions)
     let chart = Chart::new(history, &charted);
     let pitch = if chart.lanes.len() <= 7 { 90.0 } else { 30.0 };
     let width = (per_tick * view.moment.tick as f64).max(WIDTHS.0).min(WIDTHS.1);
-    let frame = Frame::level(width, 110.0 + pitch * chart.lanes.len() as f64, &chart.lanes);
+    let frame = Frame::level(width, 110.0 + pitch * chart.lanes.len() as f64, &chart);
     let layout = Layout::new(chart, frame);
     let values: [(&str, &dyn std::fmt::Display); 2] =
         [("title", &FlowLabels::of(lang).name), ("tick", &view.moment.tick)];
@@ -60,7 +61,7 @@ pub(super) fn draw_flow(pen: &mut Pen, layout: &Layout, view: &View, transform: 
     pen.svg.open("g", &[("transform", transform), ("fill", "none"), round[0], round[1]]);
     let whole = 0.0..layout.length;
     draw_layers(pen, layout, &whole, chain);
-    draw_figure(pen, &layout.heads(&view.nodes));
+    draw_figure(pen, &layout.heads(&Cluster::of_view(view), None));
     pen.svg.close("g");
 }
 

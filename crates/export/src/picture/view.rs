@@ -88,7 +88,7 @@ pub(super) fn draw_flow_so_far(pen: &mut Pen, run: &Session, position: usize, re
 
 /// Returns the layout at the largest magnification that fits. Only a slide is magnified.
 fn fitted(chart: &Chart, Rect { width, height, .. }: Rect) -> Option<(Layout, f64)> {
-    let at = |zoom: f64| (Layout::new(chart.clone(), Frame::level(width / zoom, height / zoom, &chart.lanes)), zoom);
+    let at = |zoom: f64| (Layout::new(chart.clone(), Frame::level(width / zoom, height / zoom, chart)), zoom);
     let is_short = |(layout, zoom): &(Layout, f64)| layout.size().x * zoom <= width + 1.0;
     let is_low = |(layout, zoom): &(Layout, f64)| layout.size().y * zoom <= height + 1.0;
     let zooms = ZOOMS.into_iter().filter(|zoom| *zoom <= 1.0 || width > 1_000.0);

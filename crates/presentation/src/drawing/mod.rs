@@ -2,7 +2,7 @@
 //!
 //! - `stage` lays out the cluster at one moment: nodes, captions, messages and quorums.
 //! - `flow` lays out a whole run: ribbons, arrows and edits.
-//! - `entry` draws one entry of a log.
+//! - `entry` draws one entry of a log, and `logs` those of all servers at one moment.
 //! - `tables` says what the cells of a log and of the servers' trees show.
 //! - `fixed` lists the sizes at which a poster is laid out, and `options` the values of a figure's options.
 //! - `palette` defines the colours of the themes, and `hues` those of values.
@@ -16,6 +16,7 @@ pub mod entry;
 pub mod fixed;
 pub mod flow;
 pub mod hues;
+pub mod logs;
 pub mod options;
 pub mod palette;
 pub mod points;

@@ -33,6 +33,7 @@ pub mod guide;
 mod html;
 pub mod lab;
 pub mod library;
+pub mod logs;
 pub mod marking;
 pub mod naming;
 pub mod navigation;

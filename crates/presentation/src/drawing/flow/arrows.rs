@@ -2,7 +2,11 @@
 
 use super::chart::{Chart, ChartOptions};
 use super::marks::ignores_message;
+use super::ribbons::stored_entries;
 use super::words::Words;
+use crate::drawing::entry::{DrawnEntry, EntryState};
+use crate::i18n::logs::PeerWords;
+use std::collections::BTreeMap;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::fill::fill;
@@ -10,10 +14,10 @@ use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::condensed;
 use crate::i18n::protocol::{Outline, kind_style};
 use crate::i18n::stage::RoleWords;
-use paxos_engine::node::Kind;
+use paxos_engine::node::{Kind, Slot};
 use paxos_engine::sim::{LossCause, MessageName};
 use paxos_session::history::commands::RunCommand;
-use paxos_session::{EventKind, EventView, RunHistory, Sample, TraceView};
+use paxos_session::{EventKind, EventView, MessageContent, RunHistory, Sample, TraceView};
 use std::rc::Rc;
 
 /// With more messages, the chart has a sample. That takes an election among dozens of servers.
@@ -68,6 +72,12 @@ pub struct Arrow {
     pub(super) from: usize,
     pub(super) to: usize,
     pub(super) words: Words,
+    /// The entry that its name shows: the one that it carries, or that a vote compares.
+    pub(super) chip: Option<DrawnEntry>,
+    /// Whether it is a ping for which a pipe stands.
+    pub(super) is_piped: bool,
+    /// Whether a folded phase hides it.
+    pub(super) is_folded: bool,
 }
 
 impl Arrow {
@@ -77,6 +87,12 @@ impl Arrow {
 
     pub(super) fn arrival_step(&self) -> Option<usize> {
         if let Fate::Delivered(step) = self.fate { Some(step) } else { None }
+    }
+
+    /// Returns the words beside its chip, which already has the value's colour.
+    pub(super) fn name_words(&self) -> Words {
+        let has_value = self.chip.is_some() && self.words.value.is_some();
+        Words { bold: if has_value { String::new() } else { self.words.bold.clone() }, ..self.words.clone() }
     }
 
     /// Returns the message's name, such as `accept blue`.
@@ -98,7 +114,11 @@ pub(super) fn arrows(
     let ids: Vec<u32> = (first.saturating_sub(MAX_EARLIER_MESSAGES) as u32..last as u32).filter(reaches_in).collect();
     let sample = Sample::new(ids.len(), MAX_ARROWS);
     let edits: Vec<_> = commands.iter().filter(|it| it.message.is_some()).collect();
-    let maker = ArrowMaker { chart, history, events, edits: &edits, options };
+    let mut entries = BTreeMap::new();
+    for (slot, entry) in events.iter().flat_map(|event| stored_entries(chart, event)) {
+        entries.insert((slot, entry.id), entry.value);
+    }
+    let maker = ArrowMaker { chart, history, events, edits: &edits, options, entries };
     let is_shown = |id: &u32| sample.has(*id) && !history.hides_message(*id) || maker.edits_of(*id).next().is_some();
     let traces = ids.into_iter().filter(is_shown).filter_map(|id| Some((id, history.message(id)?)));
     traces
@@ -113,6 +133,8 @@ struct ArrowMaker<'a> {
     events: &'a [Rc<EventView>],
     edits: &'a [&'a RunCommand<'a>],
     options: &'a ChartOptions,
+    /// The value of each stored entry, by its slot and its id.
+    entries: BTreeMap<(Slot, String), Option<DrawnValue>>,
 }
 
 impl ArrowMaker<'_> {
@@ -155,12 +177,20 @@ impl ArrowMaker<'_> {
             from: chart.lane_of(name.from),
             to: chart.lane_of(name.to),
             words: self.words(trace, is_reply, sender),
+            chip: self.chip(trace),
+            is_piped: false,
+            is_folded: false,
         };
+        if let Some(chip) = arrow.chip.as_ref().filter(|_| name.label.kind == Kind::Diff) {
+            arrow.words.value.clone_from(&chip.value);
+        }
         let is_unfolded = self.options.unfolded.iter().any(|ticks| ticks.contains(&trace.sent.tick));
         let is_repeat = name.is_resent() && name.label.kind != Kind::Custom || trace.copy;
         let may_fold = (name.label.kind.is_keep_alive() || is_repeat && !trace.copy) && !chart.is_manual;
         if !may_fold || is_unfolded || self.edits_of(id).next().is_some() || self.matters(&arrow) {
             arrow.weight = self.weight(&arrow);
+        } else if name.label.kind == Kind::Ping {
+            arrow.is_piped = chart.pipes.iter().any(|pipe| pipe.joins(arrow.from, arrow.to));
         }
         arrow
     }
@@ -179,6 +209,9 @@ impl ArrowMaker<'_> {
 
     /// A user's code does not say which messages are replies, so a single message back to the sender counts as one.
     fn is_reply(&self, trace: &TraceView, sender: Option<&EventView>) -> bool {
+        if trace.content.vote.is_some() {
+            return trace.content.tells_leader();
+        }
         if trace.name.label.kind != Kind::Custom {
             return matches!(kind_style(trace.name.label.kind).outline, Outline::Round | Outline::CrossedOctagon);
         }
@@ -222,7 +255,44 @@ impl ArrowMaker<'_> {
             .any(|it| (it.name.from, it.name.label) == (trace.name.from, trace.name.label))
     }
 
+    fn chip(&self, trace: &TraceView) -> Option<DrawnEntry> {
+        let content = &trace.content;
+        let (slot, id) = match trace.name.label.kind {
+            Kind::RequestVote | Kind::RequestPreVote => {
+                let (end, _) = content.entries_after()?;
+                (end.length.checked_sub(1)?, end.term.to_string())
+            }
+            Kind::Notification => {
+                let (_, vote) = content.vote.filter(|_| !content.tells_leader())?;
+                (vote.zxid.counter.into(), vote.zxid.to_string())
+            }
+            Kind::Proposal | Kind::Inform | Kind::Diff | Kind::Trunc | Kind::Snap => {
+                content.zxid.map(|zxid| (zxid.counter.into(), zxid.to_string()))?
+            }
+            _ => return None,
+        };
+        let mut chip = DrawnEntry::bare(EntryState::Stored, &id);
+        let stored = self.entries.get(&(slot, id)).cloned().flatten();
+        chip.value = stored.or_else(|| DrawnValue::of_message(content, &self.chart.colors));
+        Some(chip)
+    }
+
+    /// Says for whom a vote is. Its epoch counts first, so it is named unless the zxid has the same.
+    fn vote_words(&self, content: &MessageContent) -> Option<Words> {
+        let words = PeerWords::of(self.chart.lang);
+        let (_, vote) = content.vote?;
+        let plain = match vote.epoch {
+            _ if content.tells_leader() => words.leader_is.to_owned(),
+            epoch if epoch == vote.zxid.epoch => words.vote.to_owned(),
+            epoch => fill(words.vote_in_epoch, &[("epoch", &epoch)]),
+        };
+        Some(Words::new(plain, vote.leader))
+    }
+
     fn words(&self, trace: &TraceView, is_reply: bool, sender: Option<&EventView>) -> Words {
+        if let Some(words) = self.vote_words(&trace.content) {
+            return words;
+        }
         let lang = self.chart.lang;
         let label = trace.name.label;
         let is_timeout = sender.is_some_and(|event| matches!(event.what, EventKind::Fired(_)));

@@ -34,7 +34,7 @@ impl Layout {
             let arrow = Arrow { weight: Weight::Request, ..self.chart.arrows[index].clone() };
             painter.arrow(&arrow, &self.ways[index], false);
             overlay.edit_of(&arrow, &self.ways[index]);
-            self.tags.iter().filter(|tag| tag.kind == TagKind::Reply(index)).for_each(|tag| overlay.tag(tag));
+            self.tags.iter().filter(|tag| self.names(tag, &arrow)).for_each(|tag| overlay.tag(tag));
         }
         let steps = chain.links.iter().map(|link| &link.step).chain([&chain.outcome]);
         let cuts = chain.links.iter().filter(|link| is_about_cut(&link.step.fact));
@@ -61,6 +61,15 @@ impl Layout {
             }
         }
         [painter.sheet.figure(), overlay.sheet.figure(), self.numbers(chain, pointed)]
+    }
+
+    /// Whether a label names this arrow, or the fan that it belongs to.
+    fn names(&self, tag: &Tag, arrow: &Arrow) -> bool {
+        match tag.kind {
+            TagKind::Reply(index) => self.chart.arrows[index].id == arrow.id,
+            TagKind::Name(index) => tag.step == arrow.sent && self.chart.arrows[index].words == arrow.words,
+            _ => false,
+        }
     }
 
     /// Paints the outcome that an edit has undone, or that one would cause: hollow, dashed, and at its own tick.

@@ -2,7 +2,11 @@
 
 use super::arrows::{Arrow, Weight, arrows};
 use super::marks::labels::label_of;
+use super::phases::{Phase, phases};
+use super::pipes::{Pipe, pipes};
 use super::ribbons::Ribbons;
+use crate::drawing::logs::{Cluster, Overwrite, overwrites};
+use paxos_session::why::Chain;
 use super::walls::{Wall, walls};
 use super::words::{Words, value_name};
 use crate::drawing::hues::DrawnValue;
@@ -168,7 +172,12 @@ pub struct Chart {
     pub pins: Vec<Pin>,
     pub(super) folds: Vec<Fold>,
     pub(super) walls: Vec<Wall>,
+    pub(super) phases: Vec<Phase>,
+    pub(super) pipes: Vec<Pipe>,
+    /// In the order of time.
+    pub(super) overwrites: Vec<Overwrite>,
     pub(super) has_grips: bool,
+    pub(super) hides_choices: bool,
 }
 
 impl Chart {
@@ -184,7 +193,11 @@ impl Chart {
         let mut chart = Self { colors: history.value_colors(), events: charted, is_key, ticks, ..Self::empty(options) };
         chart.lanes.retain(|lane| !history.hidden().has_node(*lane));
         let commands = history.commands();
-        chart.ribbons = Ribbons::new(&chart, history, &events);
+        let before = Cluster::at(history, first);
+        chart.overwrites = overwrites(history, chart.protocol, &before, &events);
+        chart.ribbons = Ribbons::new(&chart, history, &before.nodes, &events);
+        chart.phases = phases(&chart);
+        chart.pipes = pipes(&chart, history, &before.nodes, &events);
         chart.walls = walls(&chart, history, &events);
         chart.arrows = arrows(&chart, history, &events, &commands, options);
         let mut chosen = Vec::new();
@@ -211,6 +224,26 @@ impl Chart {
         self.outcomes.iter().filter(|it| it.is_story).for_each(|it| self.is_key[it.step] = true);
     }
 
+    /// Gives room only to the steps of a chain and to their messages, so that the whole chain fits a small picture.
+    pub(super) fn condensed(mut self, chain: &Chain) -> Self {
+        let messages: Vec<u32> = chain.links.iter().flat_map(|link| link.messages.iter().copied()).collect();
+        let events = chain.links.iter().map(|link| link.step.event);
+        let mut steps: Vec<usize> = events.filter_map(|event| self.step_of(event)).collect();
+        self.outcomes.retain(|outcome| steps.contains(&outcome.step));
+        self.pins.retain(|pin| steps.contains(&pin.step));
+        self.folds.clear();
+        for arrow in &mut self.arrows {
+            if messages.contains(&arrow.id) {
+                steps.extend([arrow.sent].into_iter().chain(arrow.arrival_step()));
+            } else {
+                arrow.weight = Weight::Routine;
+            }
+        }
+        let last = self.last_step();
+        self.is_key = (0..=last).map(|step| step == 0 || step == last || steps.contains(&step)).collect();
+        self
+    }
+
     /// Returns the chart of a run in which nothing has happened.
     pub fn empty(options: &ChartOptions) -> Self {
         Self {
@@ -228,13 +261,22 @@ impl Chart {
             pins: Vec::new(),
             folds: Vec::new(),
             walls: Vec::new(),
+            phases: Vec::new(),
+            pipes: Vec::new(),
+            overwrites: Vec::new(),
             has_grips: options.has_grips,
+            hides_choices: options.hides_choices,
         }
     }
 
     /// With this many lanes, the picture leaves out its finer marks.
     pub(super) fn is_crowded(&self) -> bool {
         self.lanes.len() > MAX_UNCROWDED_LANES
+    }
+
+    /// Whether a lane is a ribbon. A client without a session is only a line.
+    pub(super) fn is_ribbon(&self, lane: usize) -> bool {
+        !self.lanes[lane].is_client() || self.protocol.keeps_tree()
     }
 
     pub(super) fn lane_of(&self, node: NodeId) -> usize {
@@ -379,7 +421,7 @@ impl Chart {
         Some(pin)
     }
 
-    fn mark_key_steps(&mut self) {
+    pub(super) fn mark_key_steps(&mut self) {
         let drawn = self.arrows.iter().filter(|arrow| arrow.weight != Weight::Routine);
         let steps = (drawn.flat_map(|arrow| [Some(arrow.sent), arrow.arrival_step()]).flatten())
             .chain(self.ribbons.steps())

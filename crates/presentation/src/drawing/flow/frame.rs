@@ -3,14 +3,27 @@
 use super::words::{Block, Words};
 use crate::drawing::area::Area;
 use crate::drawing::points::Point;
-use paxos_engine::node::NodeId;
-use std::ops::{Index, IndexMut};
+use super::chart::Chart;
+use crate::drawing::entry::FULL_SIZE;
+use std::ops::{Index, IndexMut, Range};
 
 /// A wider picture has room for the servers' roles beside their heads.
 const WIDE: f64 = 760.0;
 /// The page's playback controls are as wide as this gutter, so that their track lines up with the time axis.
 const WIDE_GUTTER: f64 = 148.0;
 const NARROW_GUTTER: f64 = 48.0;
+/// The gutters with room for four entries of each log and for three, each after the least width of a picture with it.
+/// `flow.css` makes the playback controls as wide.
+const LOG_GUTTERS: [(f64, f64); 2] = [(1_000.0, 260.0), (620.0, 214.0)];
+/// The logs begin this far into the gutter, and end this far before the time begins.
+const LOG_INDENT: f64 = 60.0;
+const LOG_MARGIN: f64 = 16.0;
+/// The room for the heads if time runs down, for two entries below them, and the least height of a picture with both.
+const UPRIGHT_GUTTER: f64 = 42.0;
+const UPRIGHT_LOG_LENGTH: f64 = 62.0;
+const MIN_UPRIGHT_LOG_HEIGHT: f64 = 380.0;
+/// The phases get their row if each lane keeps this much of the height.
+const MIN_HEIGHT_PER_LANE_WITH_PHASES: f64 = 56.0;
 /// The page's time and speed take this much room after the track.
 const WIDE_TAIL: f64 = 150.0;
 const AXIS_HEIGHT: f64 = 16.0;
@@ -18,12 +31,18 @@ const ROW_HEIGHT: f64 = 26.0;
 /// The outermost row of a tall picture holds two lines.
 const TALL_ROW_HEIGHT: f64 = 40.0;
 /// The width of a margin if time runs down.
-const COLUMN_WIDTH: f64 = 60.0;
+pub(super) const COLUMN_WIDTH: f64 = 60.0;
 /// The picture gives up rows of its margins to keep the lanes apart. It takes the first plan that it has room for.
 const MARGIN_PLANS: [MarginPlan; 4] = [
     MarginPlan { rows: BySide { near: 3, far: 2 }, min_pitch: 90.0 },
     MarginPlan { rows: BySide { near: 2, far: 2 }, min_pitch: 60.0 },
     MarginPlan { rows: BySide { near: 2, far: 1 }, min_pitch: 45.0 },
+    MarginPlan { rows: BySide { near: 1, far: 1 }, min_pitch: 27.0 },
+];
+/// A log's messages are named between the lanes, so those get more of the room.
+const LOG_MARGIN_PLANS: [MarginPlan; 3] = [
+    MarginPlan { rows: BySide { near: 3, far: 1 }, min_pitch: 100.0 },
+    MarginPlan { rows: BySide { near: 2, far: 1 }, min_pitch: 56.0 },
     MarginPlan { rows: BySide { near: 1, far: 1 }, min_pitch: 27.0 },
 ];
 /// A client is only a line, so its lane needs less room.
@@ -99,42 +118,68 @@ pub struct Frame {
     pub(super) rows: BySide<Vec<Row>>,
     /// The middle of the axis's numbers, if there are any.
     pub(super) axis: Option<f64>,
+    pub(super) phase_row: Option<Row>,
+    /// The place of the heads' centres within the gutter.
+    pub(super) head: f64,
+    /// The stretch of the gutter that shows the servers' logs.
+    pub(super) logs: Option<Range<f64>>,
 }
 
 impl Frame {
     /// Time runs down in a narrow picture, unless that is only a strip.
-    pub fn new(width: f64, height: f64, lanes: &[NodeId]) -> Self {
+    pub fn new(width: f64, height: f64, chart: &Chart) -> Self {
         if width < 600.0 && height >= f64::max(240.0, 0.7 * width) {
-            Self::upright(width, height, lanes)
+            Self::upright(width, height, chart)
         } else {
-            Self::level(width, height, lanes)
+            Self::level(width, height, chart)
         }
     }
 
     /// Returns a frame in which time runs to the right.
-    pub fn level(width: f64, height: f64, lanes: &[NodeId]) -> Self {
+    pub fn level(width: f64, height: f64, chart: &Chart) -> Self {
+        let has_phases =
+            chart.protocol.keeps_log() && height >= MIN_HEIGHT_PER_LANE_WITH_PHASES * chart.lanes.len() as f64;
+        let top = if has_phases { ROW_HEIGHT + 2.0 } else { 0.0 };
+        let mut frame = Self::level_below(top, width, height - top, chart);
+        frame.phase_row = has_phases.then_some(Row { middle: top - ROW_HEIGHT / 2.0, size: ROW_HEIGHT });
+        let gutter = LOG_GUTTERS.into_iter().find(|(least, _)| width >= *least).filter(|_| shows_logs(chart));
+        if let Some((_, gutter)) = gutter {
+            frame.gutter = gutter;
+            frame.head = LOG_INDENT / 2.0;
+            frame.logs = Some(LOG_INDENT..gutter - LOG_MARGIN);
+        }
+        frame
+    }
+
+    fn level_below(top: f64, width: f64, height: f64, chart: &Chart) -> Self {
+        let lanes = &chart.lanes;
         // In a low picture, the clients' heads need as much room as the servers'.
-        let share =
-            |lane: &NodeId| if lane.is_client() && height > 60.0 * lanes.len() as f64 { CLIENT_SHARE } else { 1.0 };
-        let offset = |lane: usize| lanes[..lane].iter().map(share).sum::<f64>();
+        let is_high = height > 60.0 * lanes.len() as f64;
+        let share = |lane: usize| if is_high && !chart.is_ribbon(lane) { CLIENT_SHARE } else { 1.0 };
+        let offset = |lane: usize| (0..lane).map(share).sum::<f64>();
         let gaps = offset(lanes.len() - 1).max(1.0);
         let axis = if height >= 150.0 { AXIS_HEIGHT } else { 0.0 };
         let sizes = |count: usize| (0..count).map(|row| if row == 2 { TALL_ROW_HEIGHT } else { ROW_HEIGHT });
         let margins = |rows: &BySide<usize>| sizes(rows.near).chain(sizes(rows.far)).sum::<f64>() + axis + 8.0;
         let pitch_with = |rows: &BySide<usize>| (height - margins(rows) - 26.0) / gaps;
-        let roomy = MARGIN_PLANS.into_iter().find(|plan| pitch_with(&plan.rows) >= plan.min_pitch);
+        let plans = if chart.protocol.keeps_log() { &LOG_MARGIN_PLANS[..] } else { &MARGIN_PLANS[..] };
+        let roomy = plans.iter().find(|plan| pitch_with(&plan.rows) >= plan.min_pitch);
         // Many lanes scroll anyway.
         let cramped = if lanes.len() > 6 { BySide { near: 2, far: 1 } } else { BySide { near: 1, far: 0 } };
-        let rows = roomy.map_or(cramped, |plan| plan.rows);
+        let rows = roomy.map_or(cramped, |plan| plan.rows.clone());
         let pitch = pitch_with(&rows).clamp(26.0, MAX_PITCH.max(height - 0.6 * width)).floor();
         let thickness = match pitch {
             140.0.. => 30.0,
+            // An entry has two lines.
+            90.0.. if chart.protocol.keeps_log() => 30.0,
+            56.0.. if chart.protocol.keeps_log() => 26.0,
             70.0.. => 26.0,
             40.0.. => 22.0,
             _ => 18.0,
         };
         let used = margins(&rows) + thickness + pitch * gaps;
-        let first = ((height - used).max(0.0) / 2.0 + sizes(rows.near).sum::<f64>() + 5.0 + thickness / 2.0).round();
+        let above = top + (height - used).max(0.0) / 2.0 + sizes(rows.near).sum::<f64>();
+        let first = (above + 5.0 + thickness / 2.0).round();
         let middles: Vec<f64> = (0..lanes.len()).map(|lane| (first + pitch * offset(lane)).round()).collect();
         let outwards = |from: f64, sign: f64, count| {
             let row = |edge: &mut f64, size: f64| {
@@ -143,7 +188,7 @@ impl Frame {
             };
             sizes(count).scan(from + sign * (thickness / 2.0 + 2.0), row).collect()
         };
-        let breadth = height.max(used);
+        let breadth = top + height.max(used);
         Self {
             is_vertical: false,
             gutter: if width >= WIDE { WIDE_GUTTER } else { NARROW_GUTTER },
@@ -158,10 +203,16 @@ impl Frame {
             },
             lanes: middles,
             axis: (axis > 0.0).then_some(breadth - axis / 2.0 - 1.0),
+            phase_row: None,
+            head: if width >= WIDE { 36.0 } else { 22.0 },
+            logs: None,
         }
     }
 
-    fn upright(width: f64, height: f64, lanes: &[NodeId]) -> Self {
+    fn upright(width: f64, height: f64, chart: &Chart) -> Self {
+        let lanes = &chart.lanes;
+        let has_logs = shows_logs(chart) && height >= MIN_UPRIGHT_LOG_HEIGHT;
+        let logs = has_logs.then_some(UPRIGHT_GUTTER..UPRIGHT_GUTTER + UPRIGHT_LOG_LENGTH);
         let gaps = lanes.len().saturating_sub(1).max(1) as f64;
         let left = if lanes.len() <= 3 { COLUMN_WIDTH } else { 4.0 };
         let thickness = if lanes.len() <= 4 { 42.0 } else { 34.0 };
@@ -171,7 +222,7 @@ impl Frame {
         let column = |start: f64| vec![Row { middle: start + COLUMN_WIDTH / 2.0, size: COLUMN_WIDTH }];
         Self {
             is_vertical: true,
-            gutter: 42.0,
+            gutter: logs.as_ref().map_or(UPRIGHT_GUTTER, |logs| logs.end + 10.0),
             length: height,
             tail: 44.0,
             breadth: width.max(right + COLUMN_WIDTH),
@@ -180,6 +231,9 @@ impl Frame {
             rows: BySide { near: if left < COLUMN_WIDTH { Vec::new() } else { column(0.0) }, far: column(right) },
             lanes: middles,
             axis: None,
+            phase_row: None,
+            head: 22.0,
+            logs,
         }
     }
 
@@ -190,6 +244,32 @@ impl Frame {
 
     pub fn has_wide_gutter(&self) -> bool {
         self.gutter >= WIDE_GUTTER
+    }
+
+    /// Returns the number of whole entries that each log has room for beside its head.
+    pub fn log_slots(&self) -> usize {
+        let logs = self.logs.as_ref().filter(|_| !self.is_vertical);
+        logs.map_or(0, |logs| ((logs.end - logs.start) / FULL_SIZE.x) as usize)
+    }
+
+    /// Whether the page's playback track can be the time axis.
+    pub fn matches_track(&self) -> bool {
+        self.has_wide_gutter() && self.tail == WIDE_TAIL
+    }
+
+    /// Returns the size of the heads' own picture, which ends a little before the time begins.
+    pub fn gutter_size(&self) -> Point {
+        self.point(self.gutter - if self.has_wide_gutter() { 10.0 } else { 4.0 }, self.breadth)
+    }
+
+    pub(super) fn least_pitch(&self) -> f64 {
+        self.lanes.windows(2).map(|pair| pair[1] - pair[0]).fold(f64::INFINITY, f64::min)
+    }
+
+    /// Returns the room between the last two ribbons, which are servers' in any cluster of several.
+    pub(super) fn gap(&self) -> f64 {
+        let [.., one, other] = self.lanes[..] else { return 0.0 };
+        other - one - self.thickness
     }
 
     /// Returns the place across the time at which the first lane begins.
@@ -227,4 +307,8 @@ impl Frame {
     pub(super) fn length_of(&self, block: &Block) -> f64 {
         if self.is_vertical { block.height } else { block.width }
     }
+}
+
+fn shows_logs(chart: &Chart) -> bool {
+    chart.protocol.keeps_log() && !chart.is_crowded()
 }

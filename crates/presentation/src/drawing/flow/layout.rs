@@ -4,7 +4,10 @@ use super::arrows::{Arrow, Fate, Weight};
 use super::chart::Chart;
 use super::frame::Frame;
 use super::marks::Look;
-use super::ribbons::InsetKind;
+use super::phases::{Phase, folded_length};
+use super::ribbons::{Inset, InsetKind};
+use crate::drawing::entry::{DrawnEntry, FULL_SIZE, SMALL_SIZE};
+use paxos_session::why::Chain;
 use super::scale::{Need, SCROLLING_DENSITY, Scale, Warp};
 use super::tags::{Tag, margin_needs, place_tags};
 use super::words::{Block, Words};
@@ -19,6 +22,8 @@ const ITEM_GAP: f64 = 3.0;
 const CROWN_WIDTH: f64 = 18.0;
 /// An inset that would lie farther than this behind its event is left out.
 const MAX_DRIFT: f64 = 230.0;
+/// The most room for the command of an entry on a ribbon.
+const MAX_COMMAND_WIDTH: f64 = 80.0;
 const MAX_SHORTENING: f64 = 5.0;
 pub(super) const CROSS_RADIUS: f64 = 9.0;
 
@@ -48,6 +53,8 @@ pub(super) struct Item {
     pub step: usize,
     pub block: Block,
     pub value: Option<DrawnValue>,
+    /// Takes the place of the block.
+    pub entry: Option<DrawnEntry>,
     pub area: Area,
     pub length: f64,
 }
@@ -98,8 +105,31 @@ impl Layout {
         Self::with_scale(chart, frame, length, detail, scale)
     }
 
-    /// Lays out another chart on this layout's scale.
-    pub fn frozen(&self, chart: Chart) -> Self {
+    /// Folds phases if the run would not fit otherwise, except those that begin at the ticks in `open`.
+    pub fn with_folded_phases(chart: Chart, frame: Frame, open: &[u64]) -> Self {
+        let fits = |chart: &Chart| {
+            let room = frame.length - frame.gutter - frame.tail;
+            Warp::new(chart, needs(chart, &frame, Detail::Everything)).density_for(room).is_some()
+        };
+        let chart = if chart.phases.is_empty() || fits(&chart) { chart } else { chart.with_folded_phases(open) };
+        Self::new(chart, frame)
+    }
+
+    /// Squeezes all but a chain, if that would not fit otherwise.
+    pub fn around_chain(chart: Chart, frame: Frame, chain: &Chain) -> Self {
+        let whole = Self::new(chart, frame);
+        if whole.scrolls() { Self::new(whole.chart.condensed(chain), whole.frame) } else { whole }
+    }
+
+    /// Lays out another chart on this layout's scale. Its phases fold as they do here.
+    pub fn frozen(&self, mut chart: Chart) -> Self {
+        let folded = self.chart.phases.iter().filter(|phase| phase.hidden.is_some());
+        let folded: Vec<u64> = folded.map(|phase| self.chart.ticks[phase.steps.start]).collect();
+        if !folded.is_empty() {
+            let starts = chart.phases.iter().map(|phase| chart.ticks[phase.steps.start]);
+            let open: Vec<u64> = starts.filter(|tick| !folded.contains(tick)).collect();
+            chart = chart.with_folded_phases(&open);
+        }
         let scale = self.scale.clone().for_ticks(&chart.ticks);
         Self::with_scale(chart, self.frame.clone(), self.length, self.detail, scale)
     }
@@ -172,9 +202,9 @@ impl Layout {
         self.scale.knots.iter().map(|(tick, place)| (*tick, (place - self.frame.gutter).round() as u64)).collect()
     }
 
-    /// Returns the distance from the middle of a lane to its edge. A client is only a line.
+    /// Returns the distance from the middle of a lane to its edge.
     pub(super) fn half_thickness(&self, lane: usize) -> f64 {
-        if self.chart.lanes[lane].is_client() { 1.0 } else { self.frame.thickness / 2.0 }
+        if self.chart.is_ribbon(lane) { self.frame.thickness / 2.0 } else { 1.0 }
     }
 
     /// Returns the edge of one lane that faces another.
@@ -265,7 +295,11 @@ impl Layout {
             let limit = next_fixed.map_or(limit, |(_, start)| limit.min(*start));
             let start = if item.is_centred() { here - item.length / 2.0 } else { (here + ITEM_GAP).max(free) };
             if item.is_centred() || start + item.length <= limit + 0.01 && start <= here + MAX_DRIFT {
-                let breadth = if item.is_centred() { item.length } else { frame.thickness - 6.0 };
+                let breadth = match item.entry {
+                    Some(_) => frame.thickness,
+                    None if item.is_centred() => item.length,
+                    None => frame.thickness - 6.0,
+                };
                 item.area = frame.area(start, item.length, frame.lanes[lane], breadth);
                 free = free.max(start + item.length + ITEM_GAP);
                 placed.push(item);
@@ -293,13 +327,18 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
     let breadth = frame.thickness - 4.0;
     let item = |kind, step, words: &Words, padding: f64| {
         let words = match kind {
-            ItemKind::Words(Look::Plain | Look::Voted | Look::Knows) if detail == Detail::Brief => words.brief(),
+            ItemKind::Words(Look::Plain | Look::Voted | Look::Knows | Look::Candidate | Look::Session) if detail == Detail::Brief => words.brief(),
             ItemKind::Words(_) if frame.is_vertical => words.narrowed(frame.font, breadth),
             _ => words.clone(),
         };
         let block = frame.block(&words, breadth);
         let length = frame.length_of(&block) + if frame.is_vertical && !block.is_empty() { 3.0 } else { padding };
-        Item { kind, step, block, value: words.value, area: frame.area(0.0, 0.0, 0.0, 0.0), length }
+        Item { kind, step, block, value: words.value, entry: None, area: frame.area(0.0, 0.0, 0.0, 0.0), length }
+    };
+    let of_inset = |inset: &Inset| {
+        let item = item(ItemKind::Inset(inset.kind), inset.step, &inset.words, 10.0);
+        let Some(entry) = &inset.entry else { return item };
+        Item { length: entry_length(entry, frame, detail), entry: Some(entry.clone()), ..item }
     };
     let nothing = Words::default();
     let grips = chart.pins.iter().enumerate().filter(|(_, pin)| pin.is_grip && pin.lane == Some(lane));
@@ -309,14 +348,27 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
     let mut items: Vec<Item> = (grips.map(|(index, pin)| item(ItemKind::Grip(index), pin.step, &nothing, 14.0)))
         .chain(voters.map(|(index, outcome)| item(ItemKind::Voter(index), outcome.step, &nothing, 12.0)))
         .chain(spans.map(|span| item(ItemKind::Words(span.look), span.step, &span.words, padding(span.look))))
-        .chain(ribbon.insets.iter().map(|inset| item(ItemKind::Inset(inset.kind), inset.step, &inset.words, 10.0)))
+        .chain(ribbon.insets.iter().map(of_inset))
         .collect();
     items.sort_by_key(|item| item.step);
     items
 }
 
+fn entry_length(entry: &DrawnEntry, frame: &Frame, detail: Detail) -> f64 {
+    match (frame.is_vertical, detail) {
+        (true, _) if entry.command.is_empty() => SMALL_SIZE.y,
+        (true, _) => FULL_SIZE.y - 4.0,
+        (false, Detail::Brief) => entry.small_width(),
+        (false, _) if entry.command.is_empty() => entry.small_width(),
+        (false, _) => entry.width(frame.thickness, MAX_COMMAND_WIDTH),
+    }
+}
+
 fn needs(chart: &Chart, frame: &Frame, detail: Detail) -> Vec<Need> {
     let mut needs = if detail == Detail::Everything { margin_needs(chart, frame) } else { Vec::new() };
+    for Phase { steps, .. } in chart.phases.iter().filter(|phase| phase.hidden.is_some()) {
+        needs.push(Need { from: steps.start, to: steps.end, length: folded_length(frame.is_vertical) });
+    }
     let mut steps_by_lane = vec![Vec::new(); chart.lanes.len()];
     for arrow in chart.arrows.iter().filter(|arrow| arrow.weight != Weight::Routine) {
         steps_by_lane[arrow.from].push(arrow.sent);

@@ -2,11 +2,11 @@
 //!
 //! | step | module | result |
 //! | --- | --- | --- |
-//! | 1 | `chart`, with `arrows`, `ribbons`, `walls` and each protocol's `marks` | what to draw, at any size |
+//! | 1 | `chart`, with `arrows`, `ribbons`, `phases`, `pipes`, `walls` and `marks` | what to draw, at any size |
 //! | 2 | `frame` | where the lanes and the margins lie in a picture of some size |
 //! | 3 | `scale` | how time is warped, so that the labels have room |
-//! | 4 | `layout`, with `tags` | where each label goes, and which are left out |
-//! | 5 | `paint`, `overlay` | figures, which both the page and the exports draw |
+//! | 4 | `layout`, with `tags` and `names` | where each label goes, and which are left out |
+//! | 5 | `paint`, `overlay`, `gutter` | figures, which both the page and the exports draw |
 //!
 //! `targets` finds what the user points at, and `chain` lights what an outcome rests on.
 //!
@@ -17,10 +17,14 @@ mod arrows;
 mod chain;
 mod chart;
 mod frame;
+mod gutter;
 mod layout;
 pub mod marks;
+mod names;
 mod overlay;
 mod paint;
+mod phases;
+mod pipes;
 mod ribbons;
 mod scale;
 mod tags;

@@ -4,6 +4,8 @@
 use super::arrows::{Arrow, Fate, Weight};
 use super::chart::{OutcomeMark, Pin};
 use super::layout::{CROSS_RADIUS, ItemKind, Layout, Way};
+use super::names::CHIP_HEIGHT;
+use super::phases::BAND;
 use super::paint::{Depth, Sheet, arrowhead, line};
 use super::tags::{SIGN_LENGTH, Tag, TagKind};
 use super::targets::Target;
@@ -29,6 +31,7 @@ impl Layout {
     /// Paints what lies within `window`, as it is after `position` events. The lines in `numbered` get their numbers.
     pub fn overlay(&self, window: &Range<f64>, position: usize, numbered: &[usize]) -> Figure {
         let mut overlay = Overlay { layout: self, sheet: Sheet::default(), now: self.step_at(position), numbered };
+        self.paint_phases(window, &mut overlay.sheet);
         let shows = |place: f64| (window.start - 400.0..window.end).contains(&place);
         for (index, outcome) in
             self.chart.outcomes.iter().enumerate().filter(|(_, it)| shows(self.scale.steps[it.step]))
@@ -86,7 +89,7 @@ impl Layout {
                 figure.add(Brush::line(Paint::Ink, 1.0), line(ends[0], ends[1]));
                 figure.add(Brush::shape(Paint::Memory, Paint::Ink, 1.0), circle(at, 4.5));
             }
-            Target::Pin(_) | Target::Fold(..) | Target::Outcome(_) => {
+            Target::Pin(_) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => {
                 figure.add(
                     ring,
                     self.area_of(target).map(|area| area.padded(2.0).rounded_path(12.0)).unwrap_or_default(),
@@ -159,7 +162,12 @@ impl<'a> Overlay<'a> {
         match tag.kind {
             TagKind::Pin(index) => self.pin(&chart.pins[index], tag),
             TagKind::Flag(index) => self.flag(chart.arrows[index].from, tag),
+            TagKind::Name(index) => self.name(&chart.arrows[index], tag),
             TagKind::Reply(_) => self.reply(tag),
+            TagKind::Phase(_) => {
+                self.sheet.add(Depth::Labels, BAND.named("flow-phase"), None, &tag.area.rounded_path(4.0));
+                self.write(tag, None, None);
+            }
             TagKind::Fold(_) => self.bracket(tag),
             TagKind::Outcome(_) => {}
         }
@@ -225,18 +233,37 @@ impl<'a> Overlay<'a> {
     }
 
     fn flag(&mut self, lane: usize, tag: &Tag) {
-        let shape = tag.area.rounded_path(5.0);
-        let value = tag.value.as_ref();
-        let is_past = tag.step <= self.now;
         self.stem(tag, lane);
+        let ink = self.plate(tag);
+        self.write(tag, None, Some(ink));
+    }
+
+    /// Paints the solid ground of a request's name, and returns the colour for its words.
+    fn plate(&mut self, tag: &Tag) -> Paint {
+        let shape = tag.area.rounded_path(5.0);
+        let is_past = tag.step <= self.now;
+        let opacity = if is_past { Opacity::FULL } else { Opacity::percent(12) };
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &shape);
-        self.sheet.add(
-            Depth::Labels,
-            Brush::solid(Paint::Value).faint(if is_past { Opacity::FULL } else { Opacity::percent(12) }),
-            value,
-            &shape,
-        );
-        self.write(tag, None, Some(if is_past { Paint::OnFill } else { Paint::Value }));
+        self.sheet.add(Depth::Labels, Brush::solid(Paint::Value).faint(opacity), tag.value.as_ref(), &shape);
+        if is_past { Paint::OnFill } else { Paint::Value }
+    }
+
+    /// The entry of a name follows its words.
+    fn name(&mut self, arrow: &Arrow, tag: &Tag) {
+        let ink = Some(self.plate(tag));
+        let Some(chip) = &arrow.chip else { return self.write(tag, None, ink) };
+        let Area { middle, half_width, half_height } = tag.area;
+        let half = Point::new(chip.small_width() / 2.0, CHIP_HEIGHT / 2.0);
+        let mut words = tag.clone();
+        let at = if self.layout.frame.is_vertical {
+            words.area.middle.y -= half.y + 0.5;
+            Point::new(middle.x, middle.y + half_height - half.y - 2.5)
+        } else {
+            words.area.middle.x -= half.x;
+            Point::new(middle.x + half_width - half.x - 2.5, middle.y)
+        };
+        self.write(&words, None, ink);
+        self.sheet.add_entry(Depth::Signs, chip, Area::new(at, half.x, half.y), false);
     }
 
     fn reply(&mut self, tag: &Tag) {

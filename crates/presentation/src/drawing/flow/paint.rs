@@ -3,20 +3,20 @@
 use super::arrows::{Arrow, Fate, Weight};
 use super::layout::{Item, ItemKind, Layout, Way};
 use super::marks::Look;
-use super::ribbons::{InsetKind, Span, head_of};
+use super::ribbons::{InsetKind, Span};
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Opacity, Paint};
-use crate::drawing::draw::{path, text_width};
+use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::{Point, Segment};
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
-use crate::drawing::stage::head::Stance;
-use crate::i18n::abridge::abridged;
-use paxos_session::NodeView;
+use crate::drawing::entry::DrawnEntry;
+use crate::drawing::palette::client_color_index;
+use paxos_engine::node::NodeId;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-const CROWN: &str = "m-5.5 4.5l-1.5-7 4 3 3-5 3 5 4-3-1.5 7Z";
+pub(super) const CROWN: &str = "m-5.5 4.5l-1.5-7 4 3 3-5 3 5 4-3-1.5 7Z";
 /// Closer hairlines on one link would run together, so some are left out.
 const MIN_HAIRLINE_GAP: f64 = 7.0;
 
@@ -66,11 +66,26 @@ impl Sheet {
         }
     }
 
+    /// An entry beyond the cursor is pale.
+    pub fn add_entry(&mut self, depth: Depth, entry: &DrawnEntry, area: Area, is_ahead: bool) {
+        let mut figure = Figure::default();
+        entry.draw(&mut figure, area);
+        for (brush, data, value) in figure.paths {
+            let brush = if is_ahead { brush.faint(Opacity::percent(42)) } else { brush };
+            self.add(depth, brush, value.as_ref(), &data);
+        }
+        self.texts.extend(figure.texts.into_iter().map(|text| if is_ahead { text.painted(Paint::Dim) } else { text }));
+    }
+
     pub fn figure(mut self) -> Figure {
         self.paths.sort_by_key(|path| path.depth);
         let paths = self.paths.into_iter().map(|path| (path.brush, path.data, path.value)).collect();
         Figure { paths, texts: self.texts }
     }
+}
+
+fn client_paint(client: NodeId) -> Paint {
+    Paint::Owner(client_color_index(client))
 }
 
 pub(super) fn line(from: Point, to: Point) -> String {
@@ -93,7 +108,8 @@ impl Layout {
         let is_ahead = tense == Tense::Future;
         let mut painter = Painter { layout: self, sheet: Sheet::default(), window: window.clone(), is_ahead };
         let mut last_hairlines = BTreeMap::new();
-        for (arrow, way) in self.chart.arrows.iter().zip(&self.ways) {
+        self.paint_pipes(window, is_ahead, marked, &mut painter.sheet);
+        for (arrow, way) in self.chart.arrows.iter().zip(&self.ways).filter(|(it, _)| !it.is_piped && !it.is_folded) {
             if arrow.weight == Weight::Routine && !marked.contains(&arrow.id) {
                 let start = self.frame.split(way.line.start).0;
                 let last = last_hairlines.entry((arrow.from, arrow.to)).or_insert(f64::NEG_INFINITY);
@@ -117,7 +133,7 @@ impl Layout {
     /// Repeats, beside the heads, the words of each ribbon that have scrolled out of sight.
     pub fn scrolled_words(&self, offset: f64, cursor: f64) -> Figure {
         let frame = &self.frame;
-        let start = frame.gutter - if frame.has_wide_gutter() { 10.0 } else { 4.0 };
+        let start = frame.split(frame.gutter_size()).0;
         let edge = offset + start;
         let mut painter = Painter { is_ahead: cursor < edge, ..Painter::whole(self) };
         for (lane, ribbon) in self.chart.ribbons.lanes.iter().enumerate() {
@@ -134,60 +150,12 @@ impl Layout {
             if ribbon.spans.get(next).is_none_or(|next| edge + length < self.scale.steps[next.step]) {
                 let area = frame.area(start, length, frame.lanes[lane], frame.thickness - 1.0);
                 painter.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &area.rounded_path(4.0));
-                painter.span(span, area);
+                painter.span(lane, span, area);
                 let area = frame.area(start, words_end - edge, frame.lanes[lane], frame.thickness - 1.0);
                 painter.item(&Item { area, ..item.clone() }, span.look);
             }
         }
         painter.sheet.figure()
-    }
-
-    /// Paints each lane's head as it is among `nodes`, for the gutter.
-    pub fn heads(&self, nodes: &[NodeView]) -> Figure {
-        let frame = &self.frame;
-        let mut figure = Figure::default();
-        let pitch = frame.lanes.get(1).map_or(f64::INFINITY, |second| second - frame.lanes[0]);
-        let radius =
-            (pitch / 2.0 - 1.5).min(if frame.thickness >= 26.0 && frame.has_wide_gutter() { 20.0 } else { 15.0 });
-        for (node, lane) in self
-            .chart
-            .lanes
-            .iter()
-            .zip(&frame.lanes)
-            .filter_map(|(id, lane)| Some((nodes.iter().find(|node| node.id == *id)?, *lane)))
-        {
-            let head = head_of(&self.chart, node);
-            let at = frame.point(if frame.has_wide_gutter() { 36.0 } else { 22.0 }, lane);
-            let (brush, ink) = match head.stance {
-                Stance::Observer => (Brush::shape(Paint::Memory, Paint::Edge, 1.5), Paint::Ink),
-                Stance::Follower => (Brush::shape(Paint::Memory, Paint::Ink, 1.5), Paint::Ink),
-                Stance::Candidate => (Brush::shape(Paint::Memory, Paint::Ink, 3.5), Paint::Ink),
-                Stance::Proposer | Stance::Leader => (Brush::solid(Paint::Ink), Paint::OnFill),
-                Stance::Knows => (Brush::solid(Paint::Value), Paint::OnFill),
-                Stance::Paused => (Brush::shape(Paint::DiskEdge, Paint::Edge, 1.5), Paint::Ink),
-                Stance::Crashed => (Brush::line(Paint::Edge, 1.5).dashed("3 4"), Paint::Dim),
-            };
-            let value = head.knows.as_ref().map(|value| DrawnValue::new(value, &self.chart.colors));
-            let shape = if node.id.is_client() {
-                Area::new(at, radius, 0.75 * radius).rounded_path(5.0)
-            } else {
-                circle(at, radius)
-            };
-            figure.add_colored(brush, shape, value.as_ref());
-            let size = if radius > 15.0 { 14.0 } else { 11.0 };
-            figure.texts.push(StageText::new(at, node.id.to_string(), size, Emphasis::Strong).painted(ink));
-            if frame.has_wide_gutter() {
-                let word = head
-                    .badge
-                    .filter(|_| value.is_some())
-                    .map_or(head.word.clone(), |it| format!("{it} {}", head.word));
-                let start = Point::new(at.x + radius + 8.0, at.y);
-                let fits = |form: &str| text_width(form, 12.0) <= frame.gutter - start.x - 8.0;
-                let word = abridged(&word, fits).unwrap_or_default();
-                figure.texts.push(StageText::new(start, word, 12.0, Emphasis::Dim).left_aligned());
-            }
-        }
-        figure
     }
 }
 
@@ -296,7 +264,22 @@ impl<'a> Painter<'a> {
             }
         }
         (0..ribbon.spans.len()).for_each(|index| self.span_at(lane, index));
+        self.watches(lane);
         self.items(lane, |_| true);
+    }
+
+    /// A watch is dotted along the edge of its server's ribbon. Several lie side by side.
+    fn watches(&mut self, lane: usize) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        for watch in &chart.ribbons.lanes[lane].watches {
+            let from = scale.steps[watch.steps.start];
+            let to = scale.steps.get(watch.steps.end).copied().unwrap_or(self.layout.end());
+            let across = frame.lanes[lane] + (frame.thickness / 2.0 - 3.0) * [1.0, -1.0][watch.client.index() % 2];
+            if self.shows(from, to) {
+                let brush = self.faded(Brush::line(client_paint(watch.client), 2.0).dashed("1 4").named("flow-watch"));
+                self.sheet.add(Depth::Traces, brush, None, &line(frame.point(from, across), frame.point(to, across)));
+            }
+        }
     }
 
     /// Paints what a step changes on a lane, with the part of the ribbon that it begins.
@@ -321,7 +304,7 @@ impl<'a> Painter<'a> {
         let middle = frame.lanes[lane];
         let bed = frame.area(from, to - from, middle, frame.thickness + 2.0);
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
-        self.span(&spans[index], frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
+        self.span(lane, &spans[index], frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
     }
 
     fn items(&mut self, lane: usize, is_wanted: impl Fn(&Item) -> bool) {
@@ -336,7 +319,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn span(&mut self, span: &Span, area: Area) {
+    fn span(&mut self, lane: usize, span: &Span, area: Area) {
         let shape = area.rounded_path(4.0);
         let tint = span.tint.as_ref();
         let hollow = |line, percent| Brush::line(line, 1.0).faint(Opacity::percent(percent));
@@ -351,6 +334,13 @@ impl<'a> Painter<'a> {
                     );
                 }
                 [Some(Brush::line(Paint::Edge, 1.0).dashed("4 4")), None]
+            }
+            (Look::Session | Look::Expired, _) => {
+                let outline = self.faded(Brush::line(client_paint(self.layout.chart.lanes[lane]), 1.5));
+                match span.look {
+                    Look::Session => [Some(outline.named("flow-session")), None],
+                    _ => [Some(outline.dashed("4 4").named("flow-expired")), None],
+                }
             }
             (Look::Leader, false) => [Some(Brush::solid(Paint::Ink).named("flow-leader")), None],
             (Look::Leader, true) => {
@@ -372,6 +362,10 @@ impl<'a> Painter<'a> {
 
     /// `ground` is the look of the ribbon below the item.
     fn item(&mut self, item: &Item, ground: Look) {
+        if let Some(entry) = &item.entry {
+            self.sheet.add(Depth::Labels, Brush::solid(Paint::Panel), None, &item.area.rounded_path(4.5));
+            return self.sheet.add_entry(Depth::Signs, entry, item.area, self.is_ahead);
+        }
         let value = item.value.as_ref();
         let is_level = !self.layout.frame.is_vertical;
         let is_on_fill = matches!(ground, Look::Leader | Look::Knows) && !self.is_ahead;
@@ -389,13 +383,15 @@ impl<'a> Painter<'a> {
             ItemKind::Inset(kind) => {
                 let paint = match kind {
                     InsetKind::Cell => Paint::Value,
+                    InsetKind::Watch(client) => client_paint(client),
                     InsetKind::Note | InsetKind::Answer => Paint::Dim,
                     InsetKind::Alarm => Paint::Bad,
                 };
                 let shape = item.area.rounded_path(4.0);
                 self.sheet.add(Depth::Labels, Brush::solid(Paint::Panel), None, &shape);
                 self.sheet.add(Depth::Signs, self.faded(Brush::line(paint, 1.25)), value, &shape);
-                (None, Some(if self.is_ahead { Paint::Dim } else { paint }))
+                let ink = if matches!(kind, InsetKind::Watch(_)) { Paint::Ink } else { paint };
+                (None, Some(if self.is_ahead { Paint::Dim } else { ink }))
             }
         };
         let emphasis = if self.is_ahead { Emphasis::Dim } else { Emphasis::Plain };

@@ -3,15 +3,17 @@
 use super::chart::Chart;
 use super::chart::is_refused_request;
 use super::marks::labels::Tone;
-use super::marks::{Look, Standing, reason_label, standing};
-use super::words::{Words, value_name};
-use crate::drawing::hues::{DrawnValue, stored_values};
+use super::phases::PhaseKind;
+use crate::drawing::entry::{DrawnEntry, EntryState};
+use super::marks::{Look, Marks, Standing, reason_label, standing};
+use super::words::Words;
+use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::protocol::Faces;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
-use paxos_engine::node::{Data, Value};
+use paxos_engine::node::{Data, NodeId, Slot, Value};
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{EventKind, EventView, NodeView, RunHistory, WrittenView, with_running};
 use std::ops::Range;
@@ -29,12 +31,21 @@ pub(super) struct Span {
     pub words: Words,
     /// The value that the server has voted for or knows.
     pub tint: Option<DrawnValue>,
+    pub phase: PhaseKind,
+}
+
+impl Span {
+    pub fn bare(step: usize, look: Look, word: &str) -> Self {
+        Self { step, look, words: Words::new(word, ""), tint: None, phase: PhaseKind::of_look(look) }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum InsetKind {
-    /// A log entry, where it was stored.
+    /// A log entry, where it was stored or overwritten.
     Cell,
+    /// The start of this client's watch.
+    Watch(NodeId),
     Note,
     /// The end of a client's wait.
     Answer,
@@ -47,14 +58,36 @@ pub(super) struct Inset {
     pub step: usize,
     pub kind: InsetKind,
     pub words: Words,
+    /// Takes the place of the words.
+    pub entry: Option<DrawnEntry>,
+}
+
+impl Inset {
+    pub fn new(step: usize, kind: InsetKind, words: Words) -> Self {
+        Self { step, kind, words, entry: None }
+    }
+
+    fn of_entry(step: usize, entry: DrawnEntry) -> Self {
+        Self { entry: Some(entry), ..Self::new(step, InsetKind::Cell, Words::default()) }
+    }
+}
+
+/// A client's watch on a path, while a server holds it.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Watch {
+    pub client: NodeId,
+    pub path: String,
+    /// It ends beyond the last step if it never fires.
+    pub steps: Range<usize>,
 }
 
 #[derive(Clone, Default, PartialEq, Debug)]
-pub(super) struct Ribbon {
-    pub spans: Vec<Span>,
-    pub insets: Vec<Inset>,
+pub(crate) struct Ribbon {
+    pub(super) spans: Vec<Span>,
+    pub(super) insets: Vec<Inset>,
+    pub(super) watches: Vec<Watch>,
     /// The steps for which a client waits, with its request.
-    pub waits: Vec<(Range<usize>, DrawnValue)>,
+    pub(super) waits: Vec<(Range<usize>, DrawnValue)>,
 }
 
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -86,10 +119,11 @@ impl Ribbons {
         Self { lanes: vec![Ribbon::default(); lanes], changes: Vec::new() }
     }
 
-    pub fn new(chart: &Chart, history: RunHistory<'_>, events: &[Rc<EventView>]) -> Self {
+    /// `nodes` are those before the first event.
+    pub fn new(chart: &Chart, history: RunHistory<'_>, nodes: &[NodeView], events: &[Rc<EventView>]) -> Self {
         let mut ribbons = Self::blank(chart.lanes.len());
         if chart.events.start > 0 {
-            for node in history.nodes_at(chart.events.start).iter().filter(|node| !node.id.is_client() || !node.up) {
+            for node in nodes.iter().filter(|node| !node.id.is_client() || !node.up) {
                 let Some(lane) = chart.find_lane(node.id) else { continue };
                 ribbons.lanes[lane].spans.push(first_span(chart, node));
             }
@@ -101,7 +135,10 @@ impl Ribbons {
             let span = ribbon.next_span(chart, step, event);
             ribbons.changes.extend(span.as_ref().map(|span| span.step));
             ribbon.spans.extend(span);
-            ribbon.insets.extend(cells(chart, step, event).chain(note(chart, step, event)));
+            let struck = struck_cells(chart, step, event);
+            // A struck entry says enough.
+            let note = note(chart, step, event).filter(|_| struck.is_empty());
+            ribbon.insets.extend(struck.into_iter().chain(cells(chart, step, event)).chain(note));
             if let (EventKind::Proposed(value), true) = (&event.what, event.node.is_some_and(|node| node.is_client()))
                 && !is_refused_request(event)
             {
@@ -112,6 +149,7 @@ impl Ribbons {
             let Some((step, lane)) = chart.step_of(event).zip(chart.find_lane(client)) else { continue };
             ribbons.lanes[lane].end_waits(chart, step, history.last_told(client, event + 1).and_then(Option::as_ref));
         }
+        with_running!(chart.protocol, P => P::complete_ribbons(chart, history, nodes, events, &mut ribbons.lanes));
         ribbons
     }
 
@@ -121,7 +159,8 @@ impl Ribbons {
 
     /// Iterates over the steps at which a ribbon shows something.
     pub fn steps(&self) -> impl Iterator<Item = usize> {
-        self.changes.iter().copied().chain(self.lanes.iter().flat_map(|lane| &lane.insets).map(|inset| inset.step))
+        let spans = self.lanes.iter().flat_map(|lane| &lane.spans).map(|span| span.step);
+        spans.chain(self.lanes.iter().flat_map(|lane| &lane.insets).map(|inset| inset.step))
     }
 }
 
@@ -133,10 +172,11 @@ fn first_span(chart: &Chart, node: &NodeView) -> Span {
         Stance::Paused => Look::Paused,
         Stance::Leader => Look::Leader,
         Stance::Knows => Look::Knows,
+        Stance::Candidate if chart.protocol.keeps_log() => Look::Candidate,
         Stance::Candidate | Stance::Proposer | Stance::Observer | Stance::Follower => Look::Plain,
     };
     let vote = head.knows.as_ref().or(node.disk_vote.as_ref().map(|vote| &vote.value));
-    Span { step: 0, look, words: Words::new(head.word, ""), tint: vote.map(|it| DrawnValue::new(it, &chart.colors)) }
+    Span { tint: vote.map(|it| DrawnValue::new(it, &chart.colors)), ..Span::bare(0, look, &head.word) }
 }
 
 impl Ribbon {
@@ -158,7 +198,7 @@ impl Ribbon {
             None if is_requested => {
                 let text = answer.map_or(FlowWords::of(chart.lang).answered, Value::as_str).replace('\n', " ");
                 let words = Words::new(condensed(&text, MAX_ANSWER_CELLS), "");
-                self.insets.insert(index, Inset { step, kind: InsetKind::Answer, words });
+                self.insets.insert(index, Inset::new(step, InsetKind::Answer, words));
             }
             _ => {}
         }
@@ -167,7 +207,7 @@ impl Ribbon {
     fn next_span(&self, chart: &Chart, step: usize, event: &EventView) -> Option<Span> {
         let words = FlowWords::of(chart.lang);
         let last = self.spans.last();
-        let bare = |look, word: &str| Span { step, look, words: Words::new(word, ""), tint: None };
+        let bare = |look, word: &str| Span::bare(step, look, word);
         let mut span = match event.what {
             _ if event.crashed_after.is_some() => return Some(bare(Look::Down, words.crashed)),
             EventKind::Crashed => return Some(bare(Look::Down, words.crashed)),
@@ -195,7 +235,7 @@ impl Ribbon {
 fn span_of(
     chart: &Chart,
     step: usize,
-    Standing { look, word, subject, value }: Standing,
+    Standing { look, word, subject, value, phase }: Standing,
     before: Option<&Span>,
 ) -> Span {
     let value = value.map(|it| requested(&it, &chart.colors).unwrap_or_else(|| DrawnValue::new(&it, &chart.colors)));
@@ -204,28 +244,45 @@ fn span_of(
         _ => Words::new(word, subject),
     };
     // A server keeps its vote when it promises.
-    Span { step, look, words, tint: value.or_else(|| before?.tint.clone()) }
+    Span { step, look, words, tint: value.or_else(|| before?.tint.clone()), phase }
 }
 
-fn cells(chart: &Chart, step: usize, event: &EventView) -> impl Iterator<Item = Inset> {
-    let stored: Vec<&Value> = stored_values(event).filter(|_| chart.protocol.keeps_log()).collect();
-    let cell = |value: &&Value| {
-        let value = DrawnValue::new(value, &chart.colors);
-        let is_no_op = value == DrawnValue::of_entry(&paxos_session::EntryView::NoOp, &chart.colors);
-        let name = if is_no_op { "∅".to_owned() } else { value_name(&value, chart.lang) };
-        Words { value: Some(value), ..Words::new("", name) }
+/// Returns the entries that an event writes to a disk, in order. A counter within an epoch stands in for the slot.
+pub(super) fn stored_entries(chart: &Chart, event: &EventView) -> Vec<(Slot, DrawnEntry)> {
+    let drawn = |id: &dyn std::fmt::Display, value: &Value| {
+        DrawnEntry::new(EntryState::Stored, id, DrawnValue::new(value, &chart.colors))
     };
-    let mut cells: Vec<Words> = stored.iter().take(MAX_CELLS_PER_EVENT).map(cell).collect();
-    // Zab is about the order of its zxids. ZooKeeper's operations leave no room for them.
-    let logged = event.written.iter().filter(|_| !chart.protocol.keeps_tree());
-    let zxids = logged.filter_map(|it| if let WrittenView::Logged(zxid, _) = it { Some(zxid) } else { None });
-    for (cell, zxid) in cells.iter_mut().zip(zxids) {
-        *cell = Words { value: cell.value.take(), ..Words::new(zxid.to_string(), cell.bold.clone()) };
+    let mut all = Vec::new();
+    for write in event.written.iter().filter(|_| chart.protocol.keeps_log()) {
+        match write {
+            WrittenView::Voted(slot, vote) => all.push((slot.unwrap_or(0), drawn(&vote.ballot, &vote.value))),
+            WrittenView::Logged(zxid, value) => all.push((zxid.counter.into(), drawn(zxid, value))),
+            WrittenView::Entries(first, entries) => {
+                all.extend((*first..).zip(entries).map(|(slot, (term, value))| (slot, drawn(term, value))))
+            }
+            _ => {}
+        }
     }
-    cells.extend(
-        Some(stored.len() - cells.len()).filter(|more| *more > 0).map(|more| Words::new(format!("+{more}"), "")),
-    );
-    cells.into_iter().map(move |words| Inset { step, kind: InsetKind::Cell, words })
+    all
+}
+
+fn cells(chart: &Chart, step: usize, event: &EventView) -> Vec<Inset> {
+    first_cells(step, stored_entries(chart, event).into_iter().map(|(_, entry)| entry).collect())
+}
+
+fn struck_cells(chart: &Chart, step: usize, event: &EventView) -> Vec<Inset> {
+    let position = chart.events.start + step;
+    let later = &chart.overwrites[chart.overwrites.partition_point(|overwrite| overwrite.position < position)..];
+    let own = later.iter().take_while(|it| it.position == position).filter(|it| Some(it.server) == event.node);
+    first_cells(step, own.map(|overwrite| overwrite.entry.clone()).collect())
+}
+
+fn first_cells(step: usize, mut entries: Vec<DrawnEntry>) -> Vec<Inset> {
+    if entries.len() > MAX_CELLS_PER_EVENT {
+        let rest = entries.split_off(MAX_CELLS_PER_EVENT);
+        entries.push(DrawnEntry::bare(rest[0].state, format!("+{}", rest.len())));
+    }
+    entries.into_iter().map(|entry| Inset::of_entry(step, entry)).collect()
 }
 
 /// Returns what goes wrong at a server, or what a client learns.
@@ -237,5 +294,5 @@ fn note(chart: &Chart, step: usize, event: &EventView) -> Option<Inset> {
         .filter(|label| label.tone == Tone::Bad || is_client && label.tone == Tone::Good && is_news(&label.text))
         .min_by_key(|label| label.rank)?;
     let kind = if label.tone == Tone::Bad { InsetKind::Alarm } else { InsetKind::Note };
-    Some(Inset { step, kind, words: Words::new(label.text, "") })
+    Some(Inset::new(step, kind, Words::new(label.text, "")))
 }

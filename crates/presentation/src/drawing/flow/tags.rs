@@ -1,28 +1,26 @@
-//! Places the labels that lie outside the ribbons: commands, outcomes, flags and brackets in the margins, and the names
-//! of replies on their arrows.
+//! Places the labels of the margins: commands, outcomes, flags and brackets.
 
 use super::arrows::{Arrow, Weight};
 use super::chart::{Chart, OutcomeMark, Pin};
-use super::frame::{BySide, Frame, Row, Side};
-use super::layout::{CROSS_RADIUS, Layout};
+use super::frame::{BySide, COLUMN_WIDTH, Frame, Row, Side};
+use super::layout::Layout;
+use super::names::{name_needs, place_names, sit_on_arrows};
+use super::phases::PhaseKind;
 use super::scale::Need;
 use super::words::{Block, Words, wrapped};
 use crate::drawing::area::Area;
 use crate::drawing::draw::text_width;
 use crate::drawing::hues::DrawnValue;
-use crate::drawing::points::Segment;
-use crate::i18n::flow::FlowWords;
-use paxos_engine::node::Kind;
 use std::ops::Range;
 
 const GAP: f64 = 5.0;
+const MAX_PHASE_NAME_WIDTH: f64 = 80.0;
 /// The width of a label in a margin, if time runs down.
 const COLUMN_TEXT_WIDTH: f64 = 54.0;
 /// The room for a command's grip or number, and for an outcome's diamond.
 pub(super) const SIGN_LENGTH: f64 = 18.0;
 /// How far a command or an outcome may slide from its step to find room.
 const MAX_SLIDE: f64 = 260.0;
-const MAX_NAMED_REPLIES: usize = 40;
 
 /// Each variant has the index of its subject in the chart.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,8 +29,12 @@ pub(super) enum TagKind {
     Outcome(usize),
     /// Names a fan of requests, and has its first arrow.
     Flag(usize),
+    /// The same on one of the fan's arrows.
+    Name(usize),
     Reply(usize),
     Fold(usize),
+    /// Names a phase if time runs down.
+    Phase(usize),
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -52,9 +54,9 @@ struct Slot {
 }
 
 /// The room that a label takes along the time, from its step on.
-struct Claim {
-    step: usize,
-    length: f64,
+pub(super) struct Claim {
+    pub step: usize,
+    pub length: f64,
 }
 
 fn tag_block(frame: &Frame, words: &Words) -> Block {
@@ -67,7 +69,7 @@ fn tag_length(frame: &Frame, block: &Block, has_sign: bool) -> f64 {
 }
 
 /// Returns the first arrow of each fan of requests, with its index.
-fn fans(chart: &Chart) -> impl Iterator<Item = (usize, &Arrow)> {
+pub(super) fn fans(chart: &Chart) -> impl Iterator<Item = (usize, &Arrow)> {
     let flagged = chart.arrows.iter().enumerate().filter(|(_, it)| it.has_flag && it.weight != Weight::Routine);
     let mut last = None;
     flagged.filter(move |(_, it)| last.replace((it.sent, &it.words)) != Some((it.sent, &it.words)))
@@ -114,11 +116,12 @@ fn outcome_length(frame: &Frame, outcome: &OutcomeMark, row: Row) -> f64 {
 
 /// Returns the room that the labels of each margin need to lie side by side.
 pub(super) fn margin_needs(chart: &Chart, frame: &Frame) -> Vec<Need> {
+    let has_names = sit_on_arrows(chart, frame);
     // A margin's first row takes whatever has no row of its own.
     let mut shared = BySide::<Vec<Claim>>::default();
     let mut outcomes = Vec::new();
     let mut pins = Vec::new();
-    for (_, arrow) in fans(chart).filter(|_| !chart.is_crowded()) {
+    for (_, arrow) in fans(chart).filter(|_| !chart.is_crowded() && !has_names) {
         let side = flag_side(frame, arrow.from);
         let block = tag_block(frame, &words_in(chart, frame, &arrow.words, Some(arrow.from), side));
         shared[side].push(Claim { step: arrow.sent, length: tag_length(frame, &block, false) });
@@ -134,13 +137,33 @@ pub(super) fn margin_needs(chart: &Chart, frame: &Frame) -> Vec<Need> {
         let block = tag_block(frame, &words_in(chart, frame, &pin.words, pin.lane, side));
         claims.push(Claim { step: pin.step, length: tag_length(frame, &block, true) });
     }
+    for (index, block) in phase_labels(chart, frame) {
+        shared.far.push(Claim { step: chart.phases[index].steps.start, length: tag_length(frame, &block, false) });
+    }
     let mut needs: Vec<_> = [shared.near, shared.far, outcomes, pins].into_iter().flat_map(row_needs).collect();
     let bracket = if frame.is_vertical { 26.0 } else { 76.0 };
     needs.extend(chart.folds.iter().map(|fold| Need { from: fold.steps.start, to: fold.steps.end, length: bracket }));
+    if has_names {
+        needs.extend(name_needs(chart, frame));
+    }
+    for phase in chart.phases.iter().filter(|phase| frame.phase_row.is_some() && phase.kind != PhaseKind::NoLeader) {
+        let name = chart.phase_name_within(phase.kind, 12.0, MAX_PHASE_NAME_WIDTH).unwrap_or_default();
+        needs.push(Need { from: phase.steps.start, to: phase.steps.end, length: 1.06 * text_width(name, 12.0) + 16.0 });
+    }
     needs
 }
 
-fn row_needs(mut claims: Vec<Claim>) -> Vec<Need> {
+/// Returns the names that the phases have in the margin, each with the index of its phase.
+fn phase_labels(chart: &Chart, frame: &Frame) -> Vec<(usize, Block)> {
+    let mut labels = Vec::new();
+    for (index, phase) in chart.phases.iter().enumerate().filter(|(_, it)| frame.is_vertical && it.hidden.is_none()) {
+        let name = chart.phase_name_within(phase.kind, frame.font, COLUMN_WIDTH + 6.0);
+        labels.extend(name.map(|name| (index, Words::new(name, "").line(frame.font))));
+    }
+    labels
+}
+
+pub(super) fn row_needs(mut claims: Vec<Claim>) -> Vec<Need> {
     claims.sort_by_key(|claim| claim.step);
     let groups: Vec<_> = claims.chunk_by(|one, other| one.step == other.step).collect();
     let length = |group: &[Claim]| group.iter().map(|claim| claim.length + GAP).sum::<f64>() + 8.0;
@@ -168,10 +191,16 @@ pub(super) fn place_tags(layout: &Layout) -> Vec<Tag> {
         .enumerate()
         .filter(|(_, pin)| !pin.is_grip)
         .for_each(|(index, pin)| margins.place_pin(index, pin));
-    fans(chart).for_each(|(index, arrow)| margins.place_flag(index, arrow));
+    for (index, block) in phase_labels(chart, frame) {
+        margins.place_phase(index, block);
+    }
+    if !sit_on_arrows(chart, frame) {
+        fans(chart).for_each(|(index, arrow)| margins.place_flag(index, arrow));
+    }
     (0..chart.folds.len()).for_each(|index| margins.place_fold(index));
     let mut tags = margins.tags;
-    tags.extend(name_replies(layout));
+    let names = place_names(layout, &tags);
+    tags.extend(names);
     tags
 }
 
@@ -261,6 +290,16 @@ impl Margins<'_> {
         }
     }
 
+    fn place_phase(&mut self, index: usize, block: Block) {
+        let Layout { chart, frame, scale, .. } = self.layout;
+        let Range { start: step, end } = chart.phases[index].steps;
+        let length = tag_length(frame, &block, false);
+        let slide = (scale.steps[end] - scale.steps[step] - length).clamp(0.0, 60.0);
+        if let Some(area) = self.take(Slot { side: Side::Far, row: 0 }, scale.steps[step], length, slide) {
+            self.tags.push(Tag { kind: TagKind::Phase(index), step, area, block, value: None });
+        }
+    }
+
     /// A bracket takes the part of its stretch that the flags have left.
     fn place_fold(&mut self, index: usize) {
         let Layout { chart, frame, scale, .. } = self.layout;
@@ -284,89 +323,4 @@ impl Margins<'_> {
             value: None,
         }));
     }
-}
-
-fn reports_vote(arrow: &Arrow) -> bool {
-    arrow.name.label.kind == Kind::Promise && arrow.words.value.is_some()
-}
-
-/// Names one reply of each kind, ballot and value on its arrow, where nothing else passes.
-fn name_replies(layout: &Layout) -> Vec<Tag> {
-    let arrows = &layout.chart.arrows;
-    let mut tags = Vec::<Tag>::new();
-    let mut tries: Vec<(&Arrow, usize)> = Vec::new();
-    let is_named =
-        |arrow: &Arrow| (arrow.weight == Weight::Reply || reports_vote(arrow)) && arrow.arrival_step().is_some();
-    for (index, arrow) in arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow) && !layout.chart.is_crowded()) {
-        let is_alike = |other: &Arrow| {
-            let has_same_words = other.words.plain == arrow.words.plain && other.words.bold == arrow.words.bold;
-            (other.name.label.ballot, other.weight) == (arrow.name.label.ballot, arrow.weight) && has_same_words
-        };
-        let group = tries.iter().position(|(other, _)| is_alike(other)).unwrap_or_else(|| {
-            tries.push((arrow, 4));
-            tries.len() - 1
-        });
-        if group >= MAX_NAMED_REPLIES {
-            break;
-        }
-        if tries[group].1 > 0 {
-            let frame = &layout.frame;
-            // A reported vote decides the proposal, so its label may lie on other arrows.
-            let reports_vote = reports_vote(arrow);
-            let block = match reports_vote && frame.is_vertical {
-                true => {
-                    Words { plain: FlowWords::of(layout.chart.lang).reports_briefly.to_owned(), ..arrow.words.clone() }
-                        .stacked(frame.font, 44.0)
-                }
-                false => arrow.words.line(frame.font),
-            };
-            let spot = |avoids_arrows| free_spot(layout, index, &block, &tags, avoids_arrows);
-            let area = spot(true).or_else(|| reports_vote.then(|| spot(false))?);
-            tries[group].1 = if area.is_some() { 0 } else { tries[group].1 - 1 };
-            let kind = TagKind::Reply(index);
-            let step = arrow.sent;
-            let value = arrow.words.value.clone();
-            tags.extend(area.map(|area| Tag { kind, step, area, block, value }));
-        }
-    }
-    tags
-}
-
-fn free_spot(layout: &Layout, index: usize, block: &Block, named: &[Tag], avoids_arrows: bool) -> Option<Area> {
-    let frame = &layout.frame;
-    let own = layout.ways[index].line;
-    let from = frame.split(own.start).0 - block.width;
-    let to = frame.split(own.end).0 + block.width;
-    let is_near = |line: &Segment| frame.split(line.start).0 <= to && frame.split(line.end).0 >= from;
-    let others = layout.ways.iter().zip(&layout.chart.arrows).enumerate();
-    let others: Vec<_> = others
-        .filter(|(other, (way, arrow))| *other != index && arrow.weight != Weight::Routine && is_near(&way.line))
-        .map(|(_, (way, _))| way)
-        .collect();
-    let posts = (layout.chart.outcomes.iter().map(|it| it.step))
-        .chain(layout.chart.pins.iter().filter(|it| it.is_rewiring).map(|it| it.step));
-    let post = |step: usize| Segment {
-        start: frame.point(layout.scale.steps[step], 0.0),
-        end: frame.point(layout.scale.steps[step], frame.breadth),
-    };
-    let posts: Vec<Segment> = posts.map(post).filter(is_near).collect();
-    let is_free = |area: &Area| {
-        let clear = area.padded(if avoids_arrows { 4.0 } else { 0.5 });
-        let (start, end) = frame.extent(area);
-        let ribbon = |lane: &f64| frame.area(0.0, layout.length, *lane, frame.thickness);
-        start >= frame.gutter
-            && end <= layout.length
-            && !frame.lanes.iter().any(|lane| ribbon(lane).meets(&clear))
-            && !others.iter().any(|way| {
-                (avoids_arrows && clear.is_crossed_by(way.line))
-                    || way.stop.is_some_and(|at| clear.distance(at) < CROSS_RADIUS)
-            })
-            && !posts.iter().any(|post| clear.padded(4.0).is_crossed_by(*post))
-            && !named.iter().any(|tag| tag.area.meets(&clear))
-    };
-    // From the middle outwards, and never on the arrowhead.
-    let parts = (0..15).map(|n| 0.48 + 0.05 * f64::from((n + 1) / 2) * if n % 2 == 0 { -1.0 } else { 1.0 });
-    let padding = if frame.is_vertical && !avoids_arrows { 4.0 } else { 7.0 };
-    let mut areas = parts.map(|part| Area::new(own.at(part), block.width / 2.0 + padding, block.height / 2.0 + 3.5));
-    areas.find(|area| area.distance(own.end) > padding + if avoids_arrows { 5.0 } else { 0.0 } && is_free(area))
 }

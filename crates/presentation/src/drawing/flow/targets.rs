@@ -20,6 +20,8 @@ pub enum Target {
     Line(NodeId, u64),
     /// The bracket of these ticks, the last one excluded.
     Fold(u64, u64),
+    /// The folded phase that begins at this tick.
+    Phase(u64),
     /// The outcome of the event with this index.
     Outcome(usize),
 }
@@ -50,7 +52,9 @@ impl Layout {
     pub fn target_among(&self, at: Point, reach: f64, is_wanted: &dyn Fn(&Target) -> bool) -> Option<Target> {
         let (along, across) = self.frame.split(at);
         let boxed = self.boxed_targets().map(|(target, area)| (area.distance(at) * 3.0 - 1.0, target));
-        let arrows = self.chart.arrows.iter().zip(&self.ways).filter_map(|(arrow, way)| {
+        let ping = self.ping_at(at, reach).map(|(distance, id)| (distance + ROUTINE_HANDICAP, Target::Message(id)));
+        let drawn = self.chart.arrows.iter().zip(&self.ways).filter(|(arrow, _)| !arrow.is_piped && !arrow.is_folded);
+        let arrows = drawn.filter_map(|(arrow, way)| {
             let handicap = if arrow.weight == Weight::Routine { ROUTINE_HANDICAP } else { 0.0 };
             if way.stop.is_some_and(|stop| arrow.is_dropped() && stop.distance(at) < CROSS_RADIUS + 3.0) {
                 return Some((-2.0, Target::Message(arrow.id)));
@@ -70,7 +74,7 @@ impl Layout {
                 Target::Line(self.chart.lanes[lane], self.tick_at(along)),
             )
         });
-        let all = boxed.chain(arrows).chain(lanes).filter(|(distance, target)| *distance < reach && is_wanted(target));
+        let all = boxed.chain(arrows).chain(ping).chain(lanes).filter(|(distance, target)| *distance < reach && is_wanted(target));
         all.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, target)| target)
     }
 
@@ -81,10 +85,10 @@ impl Layout {
             let target = match tag.kind {
                 TagKind::Pin(index) => Target::Pin(chart.pins[index].line),
                 TagKind::Fold(index) => Target::Fold(chart.folds[index].ticks.start, chart.folds[index].ticks.end),
-                TagKind::Reply(index) => Target::Message(chart.arrows[index].id),
+                TagKind::Name(index) | TagKind::Reply(index) => Target::Message(chart.arrows[index].id),
                 TagKind::Outcome(index) if chart.outcomes[index].is_story => return None,
                 TagKind::Outcome(_) => Target::Outcome(chart.event_of(tag.step)?),
-                TagKind::Flag(_) => return None,
+                TagKind::Flag(_) | TagKind::Phase(_) => return None,
             };
             Some((target, tag.area))
         });
@@ -97,7 +101,10 @@ impl Layout {
         let results = results.filter_map(|item| Some((Target::Outcome(chart.event_of(item.step)?), item.area)));
         let rewirings = chart.pins.iter().filter(|pin| pin.is_rewiring);
         let walls = rewirings.flat_map(|pin| self.wall_ends_at(pin.step).map(|area| (Target::Pin(pin.line), area)));
-        tags.chain(grips).chain(results).chain(walls)
+        let phases = chart.phases.iter().filter_map(|phase| {
+            Some((Target::Phase(chart.ticks[phase.steps.start]), self.folded_area(phase)?))
+        });
+        phases.chain(tags).chain(grips).chain(results).chain(walls)
     }
 
     pub(super) fn area_of(&self, target: &Target) -> Option<Area> {
@@ -118,7 +125,7 @@ impl Layout {
             Target::Line(node, tick) => {
                 Some(self.frame.point(self.place_of(tick), self.frame.lanes[self.chart.lane_of(node)]))
             }
-            Target::Pin(_) | Target::Fold(..) | Target::Outcome(_) => self.area_of(target).map(|area| area.middle),
+            Target::Pin(_) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => self.area_of(target).map(|area| area.middle),
         }
     }
 
@@ -136,9 +143,11 @@ impl Layout {
             .iter()
             .filter(|_| lane == 0)
             .map(|it| (it.steps.start, Target::Fold(it.ticks.start, it.ticks.end)));
+        let phases = chart.phases.iter().filter(|_| lane == 0);
+        let phases = phases.map(|phase| (phase.steps.start, Target::Phase(chart.ticks[phase.steps.start])));
         let mut stops: Vec<(usize, Target)> = [line(0), line(chart.last_step())].into();
         stops.extend(arrows().filter(|arrow| arrow.to == lane).filter_map(|arrow| arrow.arrival_step()).map(line));
-        stops.extend(pins.chain(folds).filter(|(_, target)| self.area_of(target).is_some()));
+        stops.extend(pins.chain(folds).chain(phases).filter(|(_, target)| self.area_of(target).is_some()));
         stops.extend(arrows().filter(|arrow| arrow.from == lane).map(|arrow| (arrow.sent, Target::Message(arrow.id))));
         stops.sort_by_key(|(step, _)| *step);
         let mut unique: Vec<Target> = Vec::new();
@@ -154,7 +163,7 @@ impl Layout {
             Target::Message(id) | Target::Head(id) => self.chart.arrow(id).map_or(0, |arrow| arrow.from),
             Target::Pin(line) => self.chart.pin_of_line(line).and_then(|(pin, _)| pin.lane).unwrap_or(0),
             Target::Line(node, _) => self.chart.lane_of(node),
-            Target::Fold(..) | Target::Outcome(_) => 0,
+            Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => 0,
         }
     }
 }

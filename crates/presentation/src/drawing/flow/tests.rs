@@ -31,7 +31,7 @@ fn chart(session: &Session, lang: Lang) -> Chart {
 }
 
 fn layout(chart: &Chart, (width, height): (f64, f64)) -> Layout {
-    Layout::new(chart.clone(), Frame::new(width, height, &chart.lanes))
+    Layout::new(chart.clone(), Frame::new(width, height, chart))
 }
 
 #[track_caller]

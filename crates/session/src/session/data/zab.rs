@@ -1,7 +1,8 @@
 //! Plain-data views of a Zab server's epochs and roles.
 
+use super::MessageContent;
 use paxos_engine::node::{Ballot, NodeId};
-use paxos_protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, Zxid};
+use paxos_protocols::zab::{ElectionVote, FollowerPhase, LeaderPhase, LearnerProgress, PeerState, Zxid};
 
 /// The epochs on a Zab server's disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,5 +56,13 @@ impl LeadingView {
     /// Returns the leader's ballot once a quorum has its history.
     pub(crate) fn established_ballot(&self) -> Option<Ballot> {
         self.ballot.filter(|_| self.stage == LeaderPhase::Broadcast)
+    }
+}
+
+impl MessageContent {
+    /// Whether this is the notification of a server that has finished its election, and only names its leader.
+    #[doc(hidden)]
+    pub fn tells_leader(&self) -> bool {
+        self.vote.is_some_and(|(state, _)| state != PeerState::Looking)
     }
 }

@@ -1,7 +1,7 @@
 //! The executed commands of a branch, with the messages that they acted on.
 
 use super::any_timeline::StateView;
-use crate::session::{EventKind, EventView, NodeView, RunHistory, TraceView};
+use crate::session::{EventKind, EventView, LogView, NodeView, RunHistory, TraceView};
 use paxos_engine::node::{MAX_NODES, NodeId, Slot, Vote};
 use paxos_engine::sim::{AwaitedMessage, Command, Mishap, ScriptAction};
 
@@ -54,6 +54,13 @@ impl<'a> RunHistory<'a> {
     #[doc(hidden)]
     pub fn nodes_at(self, position: usize) -> Vec<NodeView> {
         self.view_at(position).nodes
+    }
+
+    /// Returns the nodes and their logs after `position` events.
+    #[doc(hidden)]
+    pub fn cluster_at(self, position: usize) -> (Vec<NodeView>, Option<LogView>) {
+        let StateView { nodes, log, .. } = self.view_at(position);
+        (nodes, log)
     }
 
     /// Returns the directed links that are cut after `position` events.

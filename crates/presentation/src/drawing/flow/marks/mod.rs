@@ -8,6 +8,10 @@ mod synod;
 mod zab;
 mod zookeeper;
 
+use super::chart::Chart;
+use super::phases::PhaseKind;
+use super::ribbons::Ribbon;
+use crate::i18n::logs::PhaseWords;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::{entry_name, shortened};
@@ -18,7 +22,8 @@ use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::log::ClientReason;
 use paxos_protocols::with_protocol;
-use paxos_session::{EventView, ReasonView};
+use paxos_session::{EventView, NodeView, ReasonView, RunHistory};
+use std::rc::Rc;
 
 /// How a part of a ribbon looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,8 +36,19 @@ pub(crate) enum Look {
     Knows,
     Candidate,
     Leader,
+    /// A client's session, and the same after it has expired.
+    Session,
+    Expired,
     Paused,
     Down,
+}
+
+/// What a node does with its connection to its leader or its server.
+pub(crate) enum Connecting {
+    Opens(NodeId),
+    Closes,
+    /// The node gives up a connection that has never worked.
+    Fails,
 }
 
 /// A state that a server enters.
@@ -43,11 +59,12 @@ pub(crate) struct Standing {
     pub subject: String,
     /// The value that colours the ribbon from here on.
     pub value: Option<Value>,
+    pub phase: PhaseKind,
 }
 
 impl Standing {
     fn new(look: Look, word: &'static str, subject: &dyn std::fmt::Display) -> Self {
-        Self { look, word, subject: subject.to_string(), value: None }
+        Self { look, word, subject: subject.to_string(), value: None, phase: PhaseKind::of_look(look) }
     }
 
     fn of_value(look: Look, word: &'static str, value: &Value) -> Self {
@@ -70,6 +87,31 @@ pub(crate) trait Marks {
     /// Returns the state that `node` enters for this reason.
     fn standing(_reason: &Self::OwnReason, _node: NodeId, _lang: Lang) -> Option<Standing> {
         None
+    }
+
+    /// Returns the names of the phase in which servers elect a leader, and of the one in which it leads.
+    fn phase_names(lang: Lang) -> [&'static str; 2] {
+        let words = PhaseWords::of(lang);
+        [words.election, words.replication]
+    }
+
+    /// Returns the node to which this one has opened a connection.
+    fn peer(_node: &NodeView) -> Option<NodeId> {
+        None
+    }
+
+    fn connecting(_reason: &ReasonView) -> Option<Connecting> {
+        None
+    }
+
+    /// Adds to the ribbons what no single event shows. `nodes` are those before the first event.
+    fn complete_ribbons(
+        _chart: &Chart,
+        _history: RunHistory<'_>,
+        _nodes: &[NodeView],
+        _events: &[Rc<EventView>],
+        _ribbons: &mut [Ribbon],
+    ) {
     }
 
     /// Whether the reason says that a message came too late to matter.

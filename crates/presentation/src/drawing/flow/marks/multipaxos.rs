@@ -5,6 +5,7 @@ use super::{Look, Marks, Standing, client_label, short_value};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
+use crate::i18n::logs::PhaseWords;
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::i18n::words::log::LogWords;
 use paxos_engine::node::NodeId;
@@ -65,6 +66,11 @@ impl Marks for MultiPaxos<KeyValue> {
             }
             _ => return None,
         })
+    }
+
+    fn phase_names(lang: Lang) -> [&'static str; 2] {
+        let words = PhaseWords::of(lang);
+        [words.prepare, words.accept]
     }
 
     fn ignores_message(reason: &Reason) -> bool {

@@ -1,7 +1,9 @@
 //! The flow's labels for Zab events.
 
 use super::labels::{EventLabel, Tone, label};
-use super::{Look, Marks, Standing, chosen_entry_text, client_label, short_value};
+use crate::drawing::flow::phases::PhaseKind;
+use crate::i18n::logs::{PeerWords, PhaseWords};
+use super::{Connecting, Look, Marks, Standing, chosen_entry_text, client_label, short_value};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
@@ -10,7 +12,7 @@ use crate::i18n::words::zab::{ZabWords, delivered_at};
 use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_protocols::log::KeyValue;
 use paxos_protocols::zab::{Reason, Zab};
-use paxos_session::{EventView, ReasonView};
+use paxos_session::{EventView, NodeView, ReasonView, RoleView};
 
 impl Marks for Zab<KeyValue> {
     type OwnReason = Reason;
@@ -45,15 +47,42 @@ impl Marks for Zab<KeyValue> {
         }
     }
 
-    fn standing(reason: &Reason, _node: NodeId, lang: Lang) -> Option<Standing> {
+    fn standing(reason: &Reason, node: NodeId, lang: Lang) -> Option<Standing> {
         let words = FlowWords::of(lang);
+        let votes_for = |candidate: &NodeId| Standing::new(Look::Candidate, PeerWords::of(lang).votes_for, candidate);
         Some(match reason {
-            Reason::Looks { .. } => Standing::new(Look::Plain, words.looking, &""),
+            Reason::Looks { by_oracle: true, .. } => Standing::new(Look::Candidate, words.looking, &""),
+            Reason::Looks { .. } | Reason::JoinsRound { .. } => votes_for(&node),
+            Reason::TellsVote { vote, .. } | Reason::TakesVote { vote, .. } => votes_for(&vote.leader),
             Reason::Follows { leader, .. } => Standing::new(Look::Plain, words.follows, leader),
-            Reason::Leads { .. } => Standing::new(Look::Candidate, words.elected, &""),
+            Reason::Leads { .. } => {
+                Standing { phase: PhaseKind::Discovery, ..Standing::new(Look::Plain, words.elected, &"") }
+            }
+            Reason::TakesEpoch { epoch, .. } => Standing {
+                phase: PhaseKind::Synchronization,
+                ..Standing::new(Look::Plain, PeerWords::of(lang).synchronizes, epoch)
+            },
             Reason::Established { epoch, .. } => Standing::new(Look::Leader, words.leads_epoch, epoch),
             _ => return None,
         })
+    }
+
+    fn phase_names(lang: Lang) -> [&'static str; 2] {
+        let words = PhaseWords::of(lang);
+        [words.election, words.broadcast]
+    }
+
+    fn peer(node: &NodeView) -> Option<NodeId> {
+        let RoleView::Learning(learning) = node.server.as_ref()?.role.as_ref()? else { return None };
+        Some(learning.leader)
+    }
+
+    fn connecting(reason: &ReasonView) -> Option<Connecting> {
+        match Self::own_reason(reason)? {
+            Reason::Follows { leader, .. } => Some(Connecting::Opens(*leader)),
+            Reason::Looks { .. } => Some(Connecting::Closes),
+            _ => None,
+        }
     }
 
     fn ignores_message(reason: &Reason) -> bool {

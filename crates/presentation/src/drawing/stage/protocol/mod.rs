@@ -25,11 +25,21 @@ use paxos_session::{
     ServerView, View, with_running,
 };
 
+/// What the number of a log entry is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EntryIds {
+    Ballots,
+    Terms,
+    Zxids,
+}
+
 /// Describes how a protocol's nodes appear on the stage. [`ClientFaces`] does the same for clients. In every hook,
 /// `need` is the size of a phase-1 quorum.
 pub trait Faces {
     /// Whether a server without a log is a card with rows of data, in place of a head and a tray.
     const HAS_CARDS: bool = false;
+
+    const ENTRY_IDS: EntryIds = EntryIds::Ballots;
 
     /// Whether a failing run hides the older messages that it never delivers.
     const HIDES_STRAY_MESSAGES: bool = false;
@@ -255,6 +265,10 @@ pub(crate) fn supported_candidate(protocol: ProtocolName, node: &NodeView) -> Op
 
 pub fn established_ballot(protocol: ProtocolName, node: &NodeView) -> Option<Ballot> {
     with_protocol!(protocol, P => P::established_ballot(node.server.as_ref()?))
+}
+
+pub fn entry_ids(protocol: ProtocolName) -> EntryIds {
+    with_protocol!(protocol, P => P::ENTRY_IDS)
 }
 
 pub fn entry_id(protocol: ProtocolName, ballot: Ballot, counter: Option<u32>) -> Option<String> {

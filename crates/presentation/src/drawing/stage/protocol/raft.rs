@@ -1,5 +1,6 @@
 //! Shows a Raft server's term, vote and role on the stage.
 
+use super::EntryIds;
 use crate::drawing::stage::face::{NodeFace, RoleCaption};
 use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::log::{aloud, log_role};
@@ -44,6 +45,8 @@ fn open_vote(node: &NodeView, lang: Lang) -> Option<String> {
 }
 
 impl Faces for Raft {
+    const ENTRY_IDS: EntryIds = EntryIds::Terms;
+
     fn caption(node: &NodeView, lang: Lang, need: u8) -> Option<RoleCaption> {
         let caption = Self::server_caption(node.server.as_ref()?, lang, need);
         Some(RoleCaption { text: open_vote(node, lang).unwrap_or(caption.text), ..caption })

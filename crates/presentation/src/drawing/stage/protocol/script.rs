@@ -1,5 +1,6 @@
 //! Shows a user's code on the stage. A server with a log looks like a built-in one, and any other lists its data.
 
+use super::EntryIds;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::card::Card;
 use crate::drawing::stage::face::RoleCaption;
@@ -26,6 +27,8 @@ const FIELDS_CELLS: usize = 26;
 const SHORT_LABEL_CELLS: usize = 14;
 
 impl Faces for ScriptNode {
+    const ENTRY_IDS: EntryIds = EntryIds::Terms;
+
     const HAS_CARDS: bool = true;
     const HIDES_STRAY_MESSAGES: bool = true;
 

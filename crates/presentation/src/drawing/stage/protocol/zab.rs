@@ -1,5 +1,6 @@
 //! Captions and screen reader descriptions of Zab's servers, and Zab's terms for the log.
 
+use super::EntryIds;
 use crate::drawing::stage::face::{NodeFace, RoleCaption};
 use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::log::{aloud, log_role};
@@ -17,6 +18,8 @@ use paxos_session::{EpochsView, LeadingView, LearningView, LookingView, NodeView
 pub use crate::drawing::stage::links::connections;
 
 impl<S: Service> Faces for Zab<S> {
+    const ENTRY_IDS: EntryIds = EntryIds::Zxids;
+
     fn server_caption(server: &ServerView, lang: Lang, need: u8) -> RoleCaption {
         server.role.as_ref().and_then(|role| server_role(role, lang, need)).unwrap_or_else(|| log_role(server, lang))
     }

@@ -1,6 +1,10 @@
 //! The flow's labels for ZooKeeper's requests, watch events, sessions and recipes.
 
-use super::Marks;
+mod sessions;
+
+use super::{Connecting, Marks};
+use crate::drawing::flow::chart::Chart;
+use crate::drawing::flow::ribbons::Ribbon;
 use super::labels::{EventLabel, Tone, label};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
@@ -9,8 +13,11 @@ use crate::i18n::words::log::LogWords;
 use crate::i18n::words::zookeeper::observed::ClientHistoryWords;
 use paxos_engine::node::NodeId;
 use paxos_protocols::zookeeper::console::RecipeReport;
-use paxos_protocols::zookeeper::{Reason, ZooKeeper};
-use paxos_session::ReasonView;
+use paxos_protocols::zookeeper::{Connection, Reason, ZooKeeper};
+use paxos_protocols::log::KeyValue;
+use paxos_protocols::zab::Zab;
+use paxos_session::{EventView, NodeView, ReasonView, RunHistory};
+use std::rc::Rc;
 
 const MAX_VALUE_WIDTH: usize = 22;
 
@@ -19,6 +26,38 @@ impl Marks for ZooKeeper {
 
     fn own_reason(reason: &ReasonView) -> Option<&Reason> {
         reason.zookeeper()
+    }
+
+    fn phase_names(lang: Lang) -> [&'static str; 2] {
+        Zab::<KeyValue>::phase_names(lang)
+    }
+
+    fn peer(node: &NodeView) -> Option<NodeId> {
+        let Some(client) = &node.client else { return Zab::<KeyValue>::peer(node) };
+        client.server.filter(|_| client.program.as_ref().is_some_and(|program| program.connection == Connection::Up))
+    }
+
+    fn connecting(reason: &ReasonView) -> Option<Connecting> {
+        let Some(own) = reason.zookeeper() else { return Zab::<KeyValue>::connecting(reason) };
+        match own {
+            Reason::Connects { server, .. } => Some(Connecting::Opens(*server)),
+            Reason::LosesConnection { was_up: false, .. } => Some(Connecting::Fails),
+            Reason::LosesConnection { .. } | Reason::ClosesUnanswered { .. } | Reason::IsOver { .. } => {
+                Some(Connecting::Closes)
+            }
+            Reason::IsTold { event, .. } if ["Closed", "AuthFailed"].contains(&&**event) => Some(Connecting::Closes),
+            _ => None,
+        }
+    }
+
+    fn complete_ribbons(
+        chart: &Chart,
+        history: RunHistory<'_>,
+        nodes: &[NodeView],
+        events: &[Rc<EventView>],
+        ribbons: &mut [Ribbon],
+    ) {
+        sessions::follow(chart, history, nodes, events, ribbons);
     }
 
     fn reason_label(reason: &Reason, _node: Option<NodeId>, lang: Lang) -> Option<EventLabel> {

@@ -1,0 +1,173 @@
+//! The logs of all servers at one moment, aligned by slot.
+//!
+//! This module says what each slot holds. `panel` fits that into some room and draws it, `overwrites` finds the entries
+//! that a server has lost, and `steps` gives each step of a chain its own small picture.
+
+mod overwrites;
+mod panel;
+mod steps;
+#[cfg(test)]
+mod tests;
+
+pub use overwrites::Overwrite;
+pub(super) use overwrites::overwrites;
+pub(super) use panel::Grid;
+pub use steps::{StepLogs, legend};
+
+use super::entry::{DrawnEntry, EntryState};
+use super::stage::protocol::{EntryIds, entry_ids};
+use paxos_engine::node::Slot;
+use paxos_engine::specs::ProtocolName;
+use paxos_session::history::value_colors::ValueColors;
+use paxos_session::{CellView, LogView, NodeView, RunHistory, SlotView, View};
+
+/// The nodes and their logs at one moment.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Cluster {
+    /// The number of events so far.
+    pub position: usize,
+    pub tick: u64,
+    pub nodes: Vec<NodeView>,
+    pub log: Option<LogView>,
+}
+
+impl Cluster {
+    pub fn at(history: RunHistory<'_>, position: usize) -> Self {
+        let position = position.min(history.event_count());
+        let tick = position.checked_sub(1).map_or(0, |last| history.moments()[last].tick);
+        let (nodes, log) = history.cluster_at(position);
+        Self { position, tick, nodes, log }
+    }
+
+    pub fn of_view(view: &View) -> Self {
+        Self { position: view.position, tick: view.moment.tick, nodes: view.nodes.clone(), log: view.log.clone() }
+    }
+}
+
+/// One server's share of a slot.
+#[derive(Clone, PartialEq, Debug)]
+struct Place {
+    entry: Option<DrawnEntry>,
+    /// What the server had here before.
+    struck: Option<DrawnEntry>,
+    /// The entry's term, epoch or round.
+    round: u32,
+    /// Whether another entry is committed in this slot.
+    conflicts: bool,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct Column {
+    slot: Slot,
+    is_committed: bool,
+    places: Vec<Place>,
+}
+
+impl Column {
+    fn new(slot: Slot, view: &SlotView, protocol: ProtocolName, colors: &ValueColors) -> Self {
+        let mut places = Vec::new();
+        for cell in &view.servers {
+            let drawn = DrawnEntry::of_cell(protocol, cell, colors);
+            let mut place = Place { entry: None, struck: None, round: 0, conflicts: false };
+            match cell {
+                CellView::Empty => {}
+                CellView::Snapshot => place.entry = Some(drawn),
+                CellView::Gone { .. } => place.struck = Some(drawn),
+                CellView::Vote { ballot, entry, .. } | CellView::Late { ballot, entry, .. } => {
+                    place.entry = Some(drawn);
+                    place.round = ballot.round;
+                    place.conflicts = view.chosen.as_ref().is_some_and(|chosen| chosen != entry);
+                }
+            }
+            places.push(place);
+        }
+        Self { slot, is_committed: view.chosen.is_some(), places }
+    }
+
+    /// Whether every server has the committed entry.
+    fn is_agreed(&self) -> bool {
+        self.is_committed && self.places.iter().all(|place| place.entry.is_some() && !place.conflicts)
+    }
+
+    /// Whether a server has an entry beside the one that it has overwritten.
+    fn is_double(&self) -> bool {
+        self.places.iter().any(|place| place.entry.is_some() && place.struck.is_some())
+    }
+
+    fn entries(&self) -> impl Iterator<Item = &DrawnEntry> {
+        self.places.iter().flat_map(|place| place.entry.iter().chain(&place.struck))
+    }
+}
+
+/// How far a server's log goes.
+#[derive(Clone, Copy, PartialEq, Debug)]
+struct Reach {
+    applied: Slot,
+    end: Slot,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Logs {
+    columns: Vec<Column>,
+    servers: Vec<Reach>,
+    /// The slots before this one always fold, because no server has them as entries, or the view leaves them out.
+    first: Slot,
+    /// Whether slots have numbers. A zxid says where its entry stands.
+    has_slots: bool,
+}
+
+impl Logs {
+    /// Returns `None` if the protocol keeps no log. `overwrites` are in the order of time.
+    pub(super) fn new<'a>(
+        protocol: ProtocolName,
+        cluster: &Cluster,
+        overwrites: impl IntoIterator<Item = &'a Overwrite>,
+        colors: &ValueColors,
+    ) -> Option<Self> {
+        let log = cluster.log.as_ref()?;
+        let servers = || cluster.nodes.iter().filter_map(|node| node.server.as_ref());
+        let mut logs = Self {
+            columns: (log.from..).zip(&log.slots).map(|(slot, it)| Column::new(slot, it, protocol, colors)).collect(),
+            servers: servers().map(|server| Reach { applied: server.commit, end: server.end }).collect(),
+            first: servers().map(|server| server.first).min().unwrap_or(0).max(log.from),
+            has_slots: entry_ids(protocol) != EntryIds::Zxids,
+        };
+        for overwrite in overwrites {
+            logs.strike(overwrite);
+        }
+        logs.mark_gaps();
+        Some(logs)
+    }
+
+    fn strike(&mut self, Overwrite { server, slot, entry, .. }: &Overwrite) {
+        let Some(first) = self.columns.first().map(|column| column.slot).filter(|first| first <= slot) else { return };
+        // A truncated entry may lie beyond the end of every log.
+        for slot in first + self.columns.len() as Slot..=*slot {
+            let empty = Place { entry: None, struck: None, round: 0, conflicts: false };
+            self.columns.push(Column { slot, is_committed: false, places: vec![empty; self.servers.len()] });
+        }
+        let place = &mut self.columns[(slot - first) as usize].places[server.index()];
+        let is_back = place.entry.as_ref().is_some_and(|now| now.id == entry.id && now.command == entry.command);
+        place.struck = (!is_back).then(|| entry.clone());
+    }
+
+    /// An empty slot before a server's last entry is a gap.
+    fn mark_gaps(&mut self) {
+        for column in &mut self.columns {
+            for (place, reach) in column.places.iter_mut().zip(&self.servers) {
+                if place.entry.is_none() && place.struck.is_none() && column.slot < reach.end {
+                    place.entry = Some(DrawnEntry::bare(EntryState::Empty, ""));
+                    place.conflicts = true;
+                }
+            }
+        }
+    }
+
+    /// Forgets what is committed, which no server can see.
+    pub(super) fn without_choices(mut self) -> Self {
+        for column in &mut self.columns {
+            column.is_committed = false;
+        }
+        self
+    }
+}

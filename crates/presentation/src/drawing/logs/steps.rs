@@ -1,0 +1,181 @@
+//! Shows the logs at each step of a chain, with a ring around the entries that decide.
+
+use super::overwrites::{Overwrite, between};
+use super::panel::NOTE_HEIGHT;
+use super::{Cluster, Grid, Logs, Place};
+use crate::drawing::area::Area;
+use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::entry::{DrawnEntry, FULL_SIZE, SMALL_SIZE};
+use crate::drawing::hues::DrawnValue;
+use crate::drawing::points::Point;
+use crate::drawing::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
+use crate::drawing::stage::protocol::{EntryIds, entry_ids, established_ballot};
+use crate::i18n::Lang;
+use crate::i18n::logs::LogPanelWords;
+use paxos_engine::node::{NodeId, Value};
+use paxos_engine::specs::ProtocolName;
+use paxos_session::history::value_colors::ValueColors;
+use paxos_session::why::{Chain, Entry, Fact, Objection, Step};
+use paxos_session::{NodeView, RunHistory};
+
+/// A larger cluster's logs would leave the sentences no room.
+const MAX_SERVERS: usize = 7;
+/// The room for the servers' names.
+const NAMES_WIDTH: f64 = 31.0;
+/// The room around the picture, which the rings need.
+const MARGIN: f64 = 3.0;
+
+/// The logs at one step of a chain.
+#[derive(Clone, PartialEq, Debug)]
+pub struct StepLogs {
+    protocol: ProtocolName,
+    cluster: Cluster,
+    logs: Logs,
+}
+
+impl StepLogs {
+    /// Returns one for each step, or none if the chain compares no entries.
+    pub fn of_chain(history: RunHistory<'_>, protocol: ProtocolName, chain: &Chain) -> Vec<Self> {
+        let is_in_run = chain.outcome.event < history.event_count();
+        if !is_in_run || !protocol.keeps_log() || !chain.links.iter().any(|link| compares_entries(&link.step.fact)) {
+            return Vec::new();
+        }
+        let colors = history.value_colors();
+        let mut steps: Vec<Self> = Vec::new();
+        let mut lost: Vec<Overwrite> = Vec::new();
+        for link in &chain.links {
+            let before = Cluster::at(history, link.step.event);
+            let cluster = Cluster::at(history, link.step.event + 1);
+            if let Some(last) = steps.last() {
+                lost.extend(between(history, protocol, &last.cluster, &before));
+            }
+            lost.extend(between(history, protocol, &before, &cluster));
+            let logs = Logs::new(protocol, &cluster, &lost, &colors).filter(|logs| logs.servers.len() <= MAX_SERVERS);
+            let Some(mut logs) = logs else { return Vec::new() };
+            logs.mark_deciding(&link.step, &colors);
+            steps.push(Self { protocol, cluster, logs });
+        }
+        steps
+    }
+
+    pub fn server_count(&self) -> usize {
+        self.logs.servers.len()
+    }
+
+    /// Returns a picture of at most this width, and its size. A roomy one has whole entries if they fit.
+    pub fn picture(&self, width: f64, is_roomy: bool, lang: Lang) -> (Figure, Point) {
+        let breadth = if is_roomy { FULL_SIZE.y - 2.0 } else { SMALL_SIZE.y - 2.0 };
+        let pitch = breadth + if is_roomy { 6.0 } else { 4.0 };
+        let has_numbers = is_roomy && self.logs.has_slots;
+        let top = MARGIN + if has_numbers { NOTE_HEIGHT } else { 0.0 };
+        let rows: Vec<f64> = (0..self.server_count()).map(|row| top + breadth / 2.0 + pitch * row as f64).collect();
+        let length = width - NAMES_WIDTH - MARGIN;
+        let grid =
+            Grid { start: NAMES_WIDTH, length, rows: &rows, breadth, is_vertical: false, has_numbers, has_note: false };
+        let (mut figure, end) = self.logs.draw(&grid, lang);
+        for (node, row) in self.cluster.nodes.iter().zip(&rows) {
+            self.draw_name(&mut figure, node, Point::new(NAMES_WIDTH / 2.0 - 2.0, *row));
+        }
+        (figure, Point::new(end + MARGIN, rows[rows.len() - 1] + breadth / 2.0 + MARGIN))
+    }
+
+    /// As on the stage, a leader is solid, and a server that is down is dashed.
+    fn draw_name(&self, figure: &mut Figure, node: &NodeView, at: Point) {
+        let shape = Area::new(at, 12.0, 9.0).rounded_path(9.0);
+        let mut paint = Paint::Ink;
+        if !node.up {
+            figure.add(Brush::line(Paint::Bad, 1.0).dashed("3 3"), shape);
+            paint = Paint::Bad;
+        } else if established_ballot(self.protocol, node).is_some() {
+            figure.add(Brush::solid(Paint::Ink), shape);
+            paint = Paint::OnFill;
+        }
+        figure.texts.push(StageText::new(at, node.id.to_string(), MIN_FONT_SIZE, Emphasis::Strong).painted(paint));
+    }
+}
+
+/// Says what the number of an entry is.
+pub fn legend(protocol: ProtocolName, lang: Lang) -> &'static str {
+    let words = LogPanelWords::of(lang);
+    match entry_ids(protocol) {
+        EntryIds::Ballots => words.ballots,
+        EntryIds::Terms => words.terms,
+        EntryIds::Zxids => words.zxids,
+    }
+}
+
+fn compares_entries(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::Discards { .. }
+            | Fact::Stranded(_)
+            | Fact::CannotCommit(_)
+            | Fact::GrantsDespite { .. }
+            | Fact::LeadsWithout { .. }
+            | Fact::Inherits(_)
+            | Fact::Prefers { is_newer: true, .. }
+            | Fact::Denies { objection: Objection::OlderLog { .. }, .. }
+    )
+}
+
+impl Logs {
+    /// Marks the entries that a step compares, or speaks of.
+    pub(in crate::drawing) fn mark_deciding(&mut self, step: &Step, colors: &ValueColors) {
+        match &step.fact {
+            Fact::Prefers { candidate, .. } => self.mark_last(&[step.node, *candidate], u32::MAX),
+            Fact::Grants(ballot)
+            | Fact::GrantsDespite { ballot, .. }
+            | Fact::Denies { ballot, objection: Objection::OlderLog { .. } } => {
+                self.mark_last(&[step.node, ballot.node], ballot.round)
+            }
+            Fact::Elected { ballot, voters } => self.mark_last(voters, ballot.round),
+            Fact::LeadsWithout { value, ballot } => {
+                self.mark_last(&[step.node], ballot.round);
+                self.mark_value(value, None, colors);
+            }
+            Fact::Discards { .. } => self.mark(|place| place.struck.is_some()),
+            Fact::Appends(entry) | Fact::Stores(entry) | Fact::CannotCommit(entry) => self.mark_entry(entry, colors),
+            Fact::Mishap { missed: Some(entry), .. } => self.mark_entry(entry, colors),
+            Fact::Takes(value)
+            | Fact::Stranded(value)
+            | Fact::Inherits(value)
+            | Fact::Lags(value)
+            | Fact::Committed { value, .. } => self.mark_value(value, None, colors),
+            _ => {}
+        }
+    }
+
+    /// Marks the last entry that each of the servers had before this round.
+    fn mark_last(&mut self, servers: &[NodeId], round: u32) {
+        for server in servers {
+            let places = self.columns.iter_mut().rev().filter_map(|column| column.places.get_mut(server.index()));
+            let mut earlier = places.filter(|place| place.round < round).filter_map(|place| place.entry.as_mut());
+            if let Some(entry) = earlier.find(|entry| entry.is_present()) {
+                entry.decides = true;
+            }
+        }
+    }
+
+    fn mark_entry(&mut self, entry: &Entry, colors: &ValueColors) {
+        self.mark_value(&entry.value, Some(entry.round), colors);
+    }
+
+    /// No-ops differ only in their round.
+    fn mark_value(&mut self, value: &Value, round: Option<u32>, colors: &ValueColors) {
+        let value = DrawnValue::new(value, colors);
+        let is_meant = |place: &Place, entry: &DrawnEntry| {
+            entry.value.as_ref() == Some(&value) && (!entry.command.is_empty() || round == Some(place.round))
+        };
+        self.mark(|place| place.entry.as_ref().is_some_and(|entry| is_meant(place, entry)));
+    }
+
+    fn mark(&mut self, is_meant: impl Fn(&Place) -> bool) {
+        for place in self.columns.iter_mut().flat_map(|column| &mut column.places) {
+            if is_meant(place)
+                && let Some(entry) = &mut place.entry
+            {
+                entry.decides = true;
+            }
+        }
+    }
+}
