@@ -1,4 +1,5 @@
-//! `e2e measure --flow`: how long a preview, an edit and a step of a drag block the page, in a short and a long run.
+//! `e2e measure --flow`: how long pointing, a preview, a drag, an edit and its undo block the page, in a short and a
+//! long run.
 
 use crate::measure::open;
 use crate::page::Page;
@@ -17,9 +18,9 @@ const RUNS: [(&str, &str); 3] = [
     ("load 900 pause 5\nrun to 19000\n", "max"),
 ];
 
-/// Points at an arrow, drags it and drops it. For each input, returns the longest task or frame until the page has done
-/// all that follows from it, and that whole time. The pointer's events are made in the page, so that the driver's own
-/// delay does not count.
+/// Moves along a row, then points at an arrow, drags it, drops it and undoes that. For each input, returns the longest
+/// task or frame until the page has done all that follows from it, and that whole time. The pointer's events are made
+/// in the page, so that the driver's own delay does not count.
 const TIME: &str = "
     const [done] = arguments, sheet = document.querySelector('.flow-sheet');
     const drawn = () => new Promise((then) => requestAnimationFrame(() => setTimeout(then)));
@@ -49,11 +50,13 @@ const TIME: &str = "
         return at.matrixTransform(arrows.getScreenCTM());
     };
     (async () => {
-        const times = { preview: [], edit: [], drag: [] };
+        const times = { row: [], preview: [], edit: [], drag: [], undo: [] };
+        const head = [...document.querySelectorAll('.flow-heads text')].find((it) => it.textContent === 'n3').getBoundingClientRect();
+        for (let x = 400; x < 900; x += 110) times.row.push(await timed(() => send('pointermove', { x, y: head.y + head.height / 2 }), false));
         for (let turn = 1; turn < 400 && times.edit.length < 1; turn += 1) {
             send('pointerleave', {});
             const at = point(window.turn = (window.turn ?? 0) + 1);
-            if (at.x < 200 || at.x > innerWidth - 200) continue;
+            if (at.x < 280 || at.x > innerWidth - 200) continue;
             const preview = await timed(() => send('pointermove', at));
             if (!document.querySelector('.flow-card')?.textContent.includes('Without this message')) continue;
             times.preview.push(preview);
@@ -64,11 +67,20 @@ const TIME: &str = "
             times.edit.push(await timed(() => { send('pointerdown', at); send('pointerup', at) }));
             // The run is saved a little later, which would count towards the next preview.
             await new Promise((then) => setTimeout(then, 500));
+            send('pointerleave', {});
+            times.undo.push(await timed(() => [...document.querySelectorAll('.tools button')].at(-1).click()));
+            await new Promise((then) => setTimeout(then, 500));
         }
         done(times);
     })();";
 
-const INPUTS: [(&str, &str); 3] = [("preview", "a preview"), ("edit", "an edit"), ("drag", "a step of a drag")];
+const INPUTS: [(&str, &str); 5] = [
+    ("row", "a move on a row"),
+    ("preview", "a preview"),
+    ("edit", "an edit"),
+    ("undo", "its undo"),
+    ("drag", "a step of a drag"),
+];
 /// The runs take turns, so that a busy machine slows them all alike.
 const ROUNDS: usize = 2;
 const EDITS_PER_ROUND: usize = 6;

@@ -1,6 +1,7 @@
 //! Wrappers around browser APIs. A missing clipboard or an unsupported interface becomes a return value instead of an
 //! exception.
 
+use crate::page::state::arrangement::Room;
 use js_sys::{Array, Function, Reflect};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -182,6 +183,14 @@ pub fn media_matches(query: &str) -> bool {
 /// Whether the window has room for two columns.
 pub fn is_wide() -> bool {
     media_matches("(min-width: 900px)")
+}
+
+pub fn window_room() -> Room {
+    match (is_wide(), media_matches("(min-height: 900px)")) {
+        (false, _) => Room::Narrow,
+        (true, false) => Room::Low,
+        (true, true) => Room::Tall,
+    }
 }
 
 fn media_query(query: &str) -> Option<MediaQueryList> {

@@ -165,7 +165,8 @@ pub fn read_startup(embed: Option<Embed>) -> (Store, Startup) {
     let store = Store::new(Box::new(BrowserStorage), embed);
     let request = platform::root().and_then(|root| root.get_attribute("data-expected"));
     let expected = request.as_deref().and_then(requested_scenario);
-    let startup = Startup { expected, is_wide: platform::is_wide(), ..store.startup(&platform::preferred_languages()) };
+    let startup =
+        Startup { expected, room: platform::window_room(), ..store.startup(&platform::preferred_languages()) };
     (store, startup)
 }
 

@@ -13,14 +13,14 @@ use yew::prelude::*;
 
 #[hook]
 pub fn use_arrangement(page: &PageState) -> Arrangement {
-    let is_wide = use_state_eq(platform::is_wide);
-    let setter = is_wide.setter();
+    let room = use_state_eq(platform::window_room);
+    let setter = room.setter();
     use_effect_with((), move |()| {
-        let on_resize = move |_| setter.set(platform::is_wide());
+        let on_resize = move |_| setter.set(platform::window_room());
         let listener = platform::window().map(|window| Listener::new(&window, "resize", on_resize));
         move || drop(listener)
     });
-    Arrangement::of(page, *is_wide)
+    Arrangement::of(page, *room)
 }
 
 impl Arrangement {
@@ -47,7 +47,7 @@ impl Arrangement {
             (Picture::Both, Icon::Split, NavigationWords::of(lang).both),
             (Picture::Flow, Icon::Flow, words.diagram_short),
         ];
-        let has_both = self.is_wide && !self.has_course_switch;
+        let has_both = self.is_wide() && !self.has_course_switch;
         let onclick = |picture| match self.has_course_switch {
             true => controller.callback(move |controller| controller.dispatch(WorkbenchAction::ShowInCourse(picture))),
             false => self.shows(controller, |panels| panels.picture = Some(picture)),
@@ -65,7 +65,7 @@ impl Arrangement {
     /// In one column, the panel opens below the first screen, so the page scrolls to it.
     pub fn why_button(self, controller: &RunController, lang: Lang) -> Html {
         let onclick = self.shows(controller, |panels| panels.why = !self.why).reform(move |event| {
-            if !self.is_wide && !self.why {
+            if !self.is_wide() && !self.why {
                 platform::in_next_frame(|| platform::bring_into_view("why"));
             }
             event

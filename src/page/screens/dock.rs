@@ -5,25 +5,31 @@ use super::outcome::{title, use_outcomes};
 use super::regions::has_part;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
+use crate::page::panels::stage::figure::render_inline;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::measure::use_size;
 use crate::page::widgets::values::colored;
+use paxos_presentation::drawing::logs::{MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend};
 use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::logs::LogPanelWords;
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::part::Part;
 use paxos_session::views::figure::Subject;
 use paxos_session::views::outline::Outline;
 use paxos_session::why::{Chain, Link, Step};
-use paxos_session::{Session, part};
+use paxos_session::{Session, View, part};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The dock offers this many of the last outcomes. The flow has the earlier ones.
 const MAX_OFFERED_OUTCOMES: usize = 12;
+const MIN_WIDTH_WITH_LOGS: f64 = 1_100.0;
 
 /// An author's chain shows even where the reader may ask for no other.
 pub fn shows_dock(controller: &RunController, page: &PageState) -> bool {
@@ -45,6 +51,15 @@ pub fn use_authors_chain(controller: &RunController, page: &PageState, opening: 
     });
 }
 
+/// Whether a figure shows the logs at each step of the author's chain, in place of its flow.
+pub fn shows_strip(page: &PageState) -> bool {
+    has_strip(&page.workbench.inquiry, &page.shown.view) && page.workbench.inquiry.opened_step.is_none()
+}
+
+fn has_strip(inquiry: &Inquiry, view: &View) -> bool {
+    platform::is_embedded() && inquiry.is_authored() && inquiry.chain().is_some_and(|it| StepLogs::suit(it, view))
+}
+
 /// Renders the dock. Until the part `panels` has arrived, it only keeps its room.
 pub fn dock(controller: &RunController, page: &PageState) -> Html {
     if !has_part(Part::Panels) {
@@ -63,9 +78,9 @@ pub fn chain_steps(controller: &RunController, page: &PageState) -> Html {
     let Some(chain) = page.workbench.inquiry.chain() else { return Html::default() };
     part::panels(|| {
         let writer = ChainWriter { protocol: page.shown.view.protocol, lang: page.lang };
-        let painter =
-            DockPainter { controller, writer, colors: page.shown.history.read(|history| history.value_colors()) };
-        let steps = chain.links.iter().enumerate().map(|(index, link)| painter.step(index, link, false));
+        let colors = page.shown.history.read(|history| history.value_colors());
+        let painter = DockPainter { controller, writer, colors, logs: Rc::default() };
+        let steps = chain.links.iter().enumerate().map(|(index, link)| painter.step(index, link, Click::Nothing));
         html! { <div class="dock verdict-chain"><ol aria-label={ChainLabels::of(page.lang).why}>{for steps}</ol></div> }
     })
 }
@@ -84,9 +99,31 @@ fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps
     let words = ChainLabels::of(*lang);
     let outcomes = use_outcomes(outline, *is_playing).filter(|_| !inquiry.is_waiting());
     use_focus(inquiry.chain(), inquiry.takes_focus);
+    let root = use_node_ref();
+    let width = use_size(&root).map(|(width, _)| width);
+    let view = controller.shown().view.clone();
+    let has_strip = has_strip(inquiry, &view);
+    let is_strip = has_strip && inquiry.opened_step.is_none();
+    let room = width.and_then(|width| LogRoom::within(width, is_strip));
+    let logs = use_memo((inquiry.chain().cloned(), room, *lang), |(chain, room, lang)| {
+        let (Some(chain), Some(room), Some(history)) = (chain, room, outline.history()) else { return Vec::new() };
+        let steps = StepLogs::of_chain(history, &view, chain);
+        let pictures = match room {
+            LogRoom::Row(width) => StepLogs::side_by_side(&steps, *width, *lang),
+            LogRoom::Small => steps.iter().map(|step| step.picture(SMALL_LOGS_WIDTH, false, *lang)).collect(),
+        };
+        pictures.iter().map(|(figure, size)| render_inline(figure, *size)).collect()
+    });
+    let class = classes!(
+        "dock",
+        inquiry.chain().map(|_| "is-open"),
+        (!logs.is_empty()).then_some("has-logs"),
+        is_strip.then_some("is-strip")
+    );
     let painter = DockPainter {
         controller,
-        writer: ChainWriter { protocol: controller.shown().view.protocol, lang: *lang },
+        logs,
+        writer: ChainWriter { protocol: view.protocol, lang: *lang },
         colors: outline.history().map(|history| history.value_colors()).unwrap_or_default(),
     };
     let offered = outcomes.as_ref().map_or(&[][..], |all| &all[all.len().saturating_sub(MAX_OFFERED_OUTCOMES)..]);
@@ -96,12 +133,15 @@ fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps
         Some(_) => words.no_outcome,
     };
     html! {
-        <section class={classes!("dock", inquiry.chain().map(|_| "is-open"))} id="dock" tabindex="-1" aria-label={words.why}
+        <section ref={root} {class} id="dock" tabindex="-1" aria-label={words.why}
             onkeydown={painter.on_key(inquiry.chain().is_some())}>
             <b class="dock-name">{words.why}</b>
-            <div class="dock-chain" aria-live="polite">{inquiry.chain().map(|chain| painter.chain(chain, inquiry))}</div>
+            <div class="dock-chain" aria-live="polite">{inquiry.chain().map(|chain| painter.chain(chain, inquiry, has_strip))}</div>
             if inquiry.chain().is_some() {
                 {painter.buttons(inquiry)}
+                if is_strip {
+                    <p class="dock-key">{legend(view.protocol, *lang)}{" "}{LogPanelWords::of(*lang).key}</p>
+                }
             } else {
                 <div class="dock-outcomes" role="group" aria-label={words.outcomes}>
                     {for offered.iter().map(|outcome| painter.offer(outcome))}
@@ -110,6 +150,32 @@ fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps
             }
         </section>
     }
+}
+
+/// The room for the logs of a chain's steps.
+#[derive(Clone, Copy, PartialEq)]
+enum LogRoom {
+    /// They share a row of this width.
+    Row(f64),
+    Small,
+}
+
+impl LogRoom {
+    /// A dock has logs only if its sentences fit beside them.
+    fn within(dock: f64, is_strip: bool) -> Option<Self> {
+        if is_strip && dock >= MIN_LEVEL_STRIP_WIDTH {
+            return Some(Self::Row(dock - 12.0));
+        }
+        (is_strip || dock >= MIN_WIDTH_WITH_LOGS).then_some(Self::Small)
+    }
+}
+
+/// What a click on a step does.
+#[derive(Clone, Copy, PartialEq)]
+enum Click {
+    Nothing,
+    AsksAgain,
+    Opens,
 }
 
 fn step_id(index: usize) -> String {
@@ -134,6 +200,8 @@ struct DockPainter<'a> {
     controller: &'a RunController,
     writer: ChainWriter,
     colors: ValueColors,
+    /// The logs at each step, if the chain compares entries.
+    logs: Rc<Vec<Html>>,
 }
 
 impl DockPainter<'_> {
@@ -150,11 +218,18 @@ impl DockPainter<'_> {
     }
 
     /// The headline stands above the flow, so only screen readers get it here.
-    fn chain(&self, chain: &Chain, inquiry: &Inquiry) -> Html {
+    fn chain(&self, chain: &Chain, inquiry: &Inquiry, has_strip: bool) -> Html {
+        let click = |link: &Link| match link.goes_deeper && !inquiry.is_sealed {
+            _ if has_strip => Click::Opens,
+            true => Click::AsksAgain,
+            false => Click::Nothing,
+        };
         html! {
             <>
                 <h2 class="visually-hidden">{title(inquiry, self.writer)}</h2>
-                <ol>{for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, link.goes_deeper && !inquiry.is_sealed))}</ol>
+                <ol data-opened={inquiry.opened_step.map(|index| index.to_string())}>
+                    {for chain.links.iter().enumerate().map(|(index, link)| self.step(index, link, click(link)))}
+                </ol>
             </>
         }
     }
@@ -167,7 +242,9 @@ impl DockPainter<'_> {
         html! {
             <div class="dock-buttons">
                 {button(Icon::Close, words.close, self.sends(|| WhyAction::Close))}
-                if inquiry.has_earlier_question() {
+                if inquiry.opened_step.is_some() {
+                    {button(Icon::Undo, LogPanelWords::of(self.writer.lang).all_steps, self.sends(|| WhyAction::OpenStep(None)))}
+                } else if inquiry.has_earlier_question() {
                     {button(Icon::Undo, words.back, self.sends(|| WhyAction::Back))}
                 } else if inquiry.consequence().is_some() && !platform::is_embedded() {
                     {button(Icon::Undo, words.undo, self.controller.callback(RunController::undo))}
@@ -186,16 +263,28 @@ impl DockPainter<'_> {
         Some(html! { <>{" "}<small>{colored(&sentence, &self.colors)}</small></> })
     }
 
-    fn step(&self, index: usize, link: &Link, can_ask: bool) -> Html {
+    fn step(&self, index: usize, link: &Link, click: Click) -> Html {
         let step = link.step.clone();
         let sentence = self.writer.sentence(&step);
-        let onclick = can_ask.then(|| self.sends(move || WhyAction::Ask(Question::Again(step.clone()))));
+        let (title, onclick) = match click {
+            Click::Nothing => None,
+            Click::AsksAgain => Some((
+                ChainLabels::of(self.writer.lang).ask_again,
+                self.sends(move || WhyAction::Ask(Question::Again(step.clone()))),
+            )),
+            Click::Opens => Some((
+                LogPanelWords::of(self.writer.lang).open_step,
+                self.sends(move || WhyAction::OpenStep(Some(index))),
+            )),
+        }
+        .unzip();
         let point = move || WhyAction::Point(Some(index));
         html! {
             <li>
                 <button type="button" id={step_id(index)} data-step={index.to_string()} {onclick}
-                    title={can_ask.then_some(ChainLabels::of(self.writer.lang).ask_again)} aria-disabled={(!can_ask).then_some("true")}
+                    {title} aria-disabled={(click == Click::Nothing).then_some("true")}
                     onpointerenter={self.sends(point)} onpointerleave={self.sends(|| WhyAction::Point(None))} onkeyup={self.sends(point)}>
+                    {self.logs.get(index).cloned()}
                     <i aria-hidden="true">{index + 1}</i><span>{colored(&sentence, &self.colors)}{self.note(link)}</span>
                 </button>
             </li>

@@ -10,6 +10,17 @@ use paxos_session::scenario::Scenario;
 
 const MAX_LANES_BELOW_STAGE: usize = 4;
 
+/// The room in the browser's window.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Room {
+    /// It has room for one column.
+    #[default]
+    Narrow,
+    /// It has two columns, but the stage would squeeze a flow with logs.
+    Low,
+    Tall,
+}
+
 #[derive(Clone, Copy, PartialEq)]
 pub struct Arrangement {
     pub picture: Picture,
@@ -20,7 +31,7 @@ pub struct Arrangement {
     pub has_course_switch: bool,
     /// The user's choice, on a screen that offers one.
     pub chosen: Option<Panels>,
-    pub is_wide: bool,
+    pub room: Room,
     /// Whether the flow has too many lanes to fit below the stage.
     pub is_crowded: bool,
     /// Whether the page is of no use until the flow has loaded. Below a stage, a place is kept for it instead.
@@ -39,7 +50,7 @@ struct Contents<'a> {
 }
 
 impl Arrangement {
-    pub fn of(page: &PageState, is_wide: bool) -> Self {
+    pub fn of(page: &PageState, room: Room) -> Self {
         let PageState { shown, workbench, .. } = page;
         let contents = Contents {
             facts: &shown.facts,
@@ -50,7 +61,7 @@ impl Arrangement {
             is_shared: workbench.is_shared,
         };
         let situation = page.situation();
-        let bare = Self::bare(is_wide);
+        let bare = Self::bare(room);
         let mut arrangement = if situation.task == Task::Puzzle {
             bare
         } else if situation.offer().has_workbench {
@@ -64,7 +75,7 @@ impl Arrangement {
     }
 
     /// Whether the playground opens this scenario with a flow that it has to wait for.
-    pub fn opens_with_flow(scenario: &Scenario, chosen: Panels, is_wide: bool) -> bool {
+    pub fn opens_with_flow(scenario: &Scenario, chosen: Panels, room: Room) -> bool {
         let settings = &scenario.settings;
         let task = Task::of(scenario, scenario.is_puzzle());
         let situation = Situation { task, has_comparison: settings.beside.is_some(), ..Situation::default() };
@@ -76,10 +87,10 @@ impl Arrangement {
             has_chain: false,
             is_shared: false,
         };
-        contents.facts.is_live || Self::bare(is_wide).on_workbench(situation, &contents, chosen).waits_for_flow
+        contents.facts.is_live || Self::bare(room).on_workbench(situation, &contents, chosen).waits_for_flow
     }
 
-    fn bare(is_wide: bool) -> Self {
+    fn bare(room: Room) -> Self {
         Self {
             picture: Picture::Stage,
             why: false,
@@ -87,7 +98,7 @@ impl Arrangement {
             has_transport: false,
             has_course_switch: false,
             chosen: None,
-            is_wide,
+            room,
             is_crowded: false,
             waits_for_flow: false,
         }
@@ -99,22 +110,24 @@ impl Arrangement {
         // The logs show where two runs differ, and what a practice card has shown. The trays show a log's end, but
         // nothing of a tree.
         let opens_log = has_comparison || is_of_card || contents.protocol.keeps_tree();
-        // With the stage and the flow, those panels would leave the flow too little room.
-        let opens_log = opens_log && !is_writing && !(self.is_wide && chosen.picture == Some(Picture::Both));
+        // Those panels would leave the flow too little room, and it has the logs beside its rows.
+        let has_flow = self.is_wide() && chosen.picture.is_some_and(|picture| picture != Picture::Stage);
+        let opens_log = opens_log && !is_writing && !has_flow;
         let log = contents.has_log && chosen.log.unwrap_or(opens_log);
         let needs_room = log || is_of_card || has_comparison || is_writing || offer.shows_exercise;
         let is_crowded = contents.lanes > MAX_LANES_BELOW_STAGE;
         // A scenario's captions speak of the stage, and only the stage draws sites.
         let needs_stage = contents.facts.captioned || contents.facts.has_sites;
         // Only the flow shows the moves of a link's sender.
-        let prefers_flow = if self.is_wide { is_crowded && !needs_stage } else { contents.is_shared };
+        let is_squeezed = is_crowded || contents.protocol.keeps_log() && self.room == Room::Low;
+        let prefers_flow = if self.is_wide() { is_squeezed && !needs_stage } else { contents.is_shared };
         let roomy = if prefers_flow { Picture::Flow } else { Picture::Both };
         let alone = if offer.flow.plays_exercise { Picture::Flow } else { Picture::Stage };
         let picture = chosen.picture.unwrap_or(if needs_room { alone } else { roomy });
         // The flow of an exercise shows what the logs would.
         let log = log && (chosen.log.is_some() || !offer.flow.plays_exercise || picture != Picture::Flow);
         // Beside the editor, Why takes the flow's place.
-        let has_no_room = !self.is_wide || (chosen.why && is_writing);
+        let has_no_room = !self.is_wide() || (chosen.why && is_writing);
         let picture = if picture == Picture::Both && has_no_room { Picture::Stage } else { picture };
         // A chain needs the flow, and hides the cursor whose state the log shows.
         let log = log && !contents.has_chain;
@@ -129,28 +142,35 @@ impl Arrangement {
         let is_exercise = situation.place == Place::Exercise;
         let has_flow = page.screen.shows(Panel::Diagram) && !situation.is_lecture;
         let lesson_flow = page.screen.in_course().and_then(CourseScreen::lesson_flow);
-        let replaces_stage = is_exercise || lesson_flow.is_some_and(|flow| flow.replaces_stage);
+        let leads_with_flow =
+            is_exercise || lesson_flow.is_some_and(|flow| page.shown.view.moment.tick < flow.stage_tick);
         // A detour is about the two stages.
-        let has_course_switch = has_flow && replaces_stage && !situation.is_detour;
+        let has_course_switch = has_flow && (is_exercise || lesson_flow.is_some()) && !situation.is_detour;
         let picture = if has_course_switch {
-            page.workbench.course_picture.unwrap_or(Picture::Flow)
-        } else if has_flow && !replaces_stage {
-            Picture::Both
+            // A verdict's chain needs the flow.
+            let needs_flow = leads_with_flow || page.workbench.inquiry.chain().is_some();
+            page.workbench.course_picture.unwrap_or(if needs_flow { Picture::Flow } else { Picture::Stage })
         } else {
             Picture::Stage
         };
         let opens_why = !matches!(situation.place, Place::Lesson | Place::Quiz | Place::Exercise);
         // The flow of an exercise shows the whole run at once, and what the logs would.
         let is_whole_run = is_exercise && picture == Picture::Flow;
+        // A wide flow has the logs beside its rows, but no trees.
+        let has_logs = picture == Picture::Flow && self.is_wide() && !page.shown.view.protocol.keeps_tree();
         Self {
             picture,
             why: page.screen.shows(Panel::Why) && (page.is_why_open || opens_why),
-            log: !is_whole_run,
+            log: !is_whole_run && !has_logs,
             has_transport: !is_whole_run || situation.is_playing,
             has_course_switch,
             waits_for_flow: picture != Picture::Stage,
             ..self
         }
+    }
+
+    pub fn is_wide(self) -> bool {
+        self.room != Room::Narrow
     }
 
     pub fn has_course_flow(self) -> bool {

@@ -165,7 +165,7 @@ impl PartSet {
         let links = [saved, visit.entry.link.as_ref(), last.as_ref().map(|run| &run.link)];
         let run = || Self::of_first_link(&links, loaded, &Self::of_scenario);
         let with_picture = |scenario: &Scenario| {
-            let has_flow = Arrangement::opens_with_flow(scenario, startup.panels, startup.is_wide);
+            let has_flow = Arrangement::opens_with_flow(scenario, startup.panels, startup.room);
             Self::of_scenario(scenario) | Self::of([Part::Flow]).when(has_flow)
         };
         // The flow shows what the sender of a link has done.

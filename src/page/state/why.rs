@@ -37,6 +37,8 @@ pub enum WhyAction {
     },
     Back,
     Point(Option<usize>),
+    /// Leaves the strip of steps for one step's stretch of the flow, or returns to it.
+    OpenStep(Option<usize>),
     Close,
 }
 
@@ -60,6 +62,8 @@ pub struct Inquiry {
     pub is_sealed: bool,
     /// The index of the step that the user points at.
     pub pointed: Option<usize>,
+    /// The index of the step that the reader has opened from a figure's strip.
+    pub opened_step: Option<usize>,
 }
 
 pub struct EditAnswer {
@@ -95,6 +99,11 @@ impl Inquiry {
     /// Whether the open chain is the author's.
     pub fn is_authored(&self) -> bool {
         self.is_authored && self.chains.len() == 1
+    }
+
+    /// Returns the index of the step whose moment the flow shows.
+    pub fn shown_step(&self) -> Option<usize> {
+        self.pointed.or(self.opened_step)
     }
 
     pub fn is_waiting(&self) -> bool {
@@ -134,6 +143,7 @@ impl Inquiry {
 
     fn open(&mut self, question: &Question, answer: Option<Turn>) {
         self.waiting = None;
+        self.opened_step = None;
         let Some(Turn { chain, ghost }) = answer else {
             self.edit_lacks_chain |= *question == Question::Edit;
             return;
@@ -166,6 +176,7 @@ impl AppState {
             }
             WhyAction::Back => _ = inquiry.chains.pop(),
             WhyAction::Point(index) => inquiry.pointed = index,
+            WhyAction::OpenStep(index) => inquiry.opened_step = index,
             WhyAction::Close => {
                 *inquiry = Inquiry { edit: inquiry.edit.take(), ..Inquiry::default() };
             }

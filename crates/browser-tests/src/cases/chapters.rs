@@ -159,6 +159,7 @@ async fn the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view(fixture:
         return cursor > box('.flow-heads').right && cursor < box('.flow-scroll').right";
     let page = visit(&fixture, "#course/many-commands").await?;
     page.resize(1280, 800).await?;
+    page.click("button", "Flow").await?;
     page.until("the lesson ends", TO_THE_END).await?;
     page.until("the cursor is in view", SHOWS_CURSOR).await?;
     page.until("the diagram still shows phase 1", SHOWS_START).await?;

@@ -126,7 +126,7 @@ async fn an_outcome_says_why(fixture: Fixture) -> Result<()> {
 }
 
 /// Opens a run in the flow alone.
-async fn flow_of(fixture: &Fixture, lines: &str) -> Result<Rc<Page>> {
+pub async fn flow_of(fixture: &Fixture, lines: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
     page.drop_file(&format!("paxos 1\nlatency 6..9\ntimeout 100\n{lines}")).await?;
     page.until("the stage has the focus", "return document.activeElement.id === 'stage'").await?;
@@ -192,7 +192,7 @@ async fn the_menu_sets_the_number_of_servers(fixture: Fixture) -> Result<()> {
 
 async fn a_lesson_opens_a_flow_that_can_be_edited(fixture: Fixture) -> Result<()> {
     const HAS_GRIPS: &str = "return document.querySelector('.flow-grip')";
-    let page = fixture.open("index.html#course/many-commands").await?;
+    let page = fixture.open("index.html#course/two-proposers").await?;
     page.until("the flow is drawn", "return document.querySelector('.flow-past path')").await?;
     while !page.has("button", "Open this run in the playground").await? {
         ensure!(page.script(HAS_GRIPS, vec![]).await?.is_null(), "a lesson's flow has grips");

@@ -27,6 +27,7 @@ mod keeping;
 mod keyboard;
 mod lab;
 mod log;
+mod logs;
 mod marking;
 mod motion;
 mod offline;
@@ -77,6 +78,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         code::CASES,
         sites::CASES,
         flow::CASES,
+        logs::CASES,
         gestures::CASES,
         faults::CASES,
         branches::CASES,

@@ -28,6 +28,8 @@ const FEATURES: &[&str] = &[
     // The user edits the run in its flow, by mouse, keyboard and touch.
     "flow::a_duel_is_turned_and_shared_in_seven_clicks",
     "flow::an_outcome_says_why",
+    "logs::the_logs_follow_the_pointer_and_a_click_opens_a_phase",
+    "logs::a_figure_shows_its_steps_and_opens_one",
     "tutorials::a_readers_edit_gets_its_chain_and_a_way_back",
     "tutorials::a_second_visit_starts_from_the_kept_program",
     "flow::the_mouse_delays_moves_and_crashes",

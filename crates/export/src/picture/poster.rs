@@ -18,8 +18,8 @@ use crate::departures::{departures, with_departures};
 use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::fixed::{HEIGHTS, UPRIGHT_HEIGHT, WIDTHS};
-use paxos_presentation::drawing::logs::Cluster;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
+use paxos_presentation::drawing::logs::{Cluster, SMALL_LOGS_WIDTH, StepLogs};
 use paxos_presentation::drawing::options::FrameView;
 use paxos_presentation::drawing::stage::geometry::{Point, Ring};
 use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
@@ -27,15 +27,17 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::frame::{introduction, longest_text};
 use paxos_presentation::i18n::naming::protocol_title;
 use paxos_presentation::i18n::shell::{bilingual, words};
-use paxos_session::Session;
 use paxos_session::scenario::{Inline, inlines, plain_text};
 use paxos_session::views::figure::{host_moment, named_caption};
+use paxos_session::{Session, part};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 /// The heights for two runs. At the last one, a narrow frame stacks them.
 const PAIR_HEIGHTS: [f64; 3] = [HEIGHTS[0], HEIGHTS[2], 445.0];
 /// The heights for a flow above the sentences of a chain.
 const CHAIN_HEIGHTS: [f64; 3] = [HEIGHTS[0], HEIGHTS[1], 380.0];
+/// The least room for the steps with whole entries, as in `poster.css`.
+const ROOMY_STRIP_WIDTH: f64 = 690.0;
 /// The row in which a frame says where two runs diverge. A small frame has none.
 const DIFFERENCE_HEIGHT: f64 = 34.0;
 /// The row of the switch above a flow without a wide gutter, as in `flow.css`.
@@ -106,7 +108,8 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     let shown = if explanation.is_some() { FrameView::Diagram } else { view_of(session, options.show) };
     let board = scenario.is_puzzle().then(|| board(&run));
     let content = Content { run: board.as_ref().unwrap_or(&run), view: shown, explanation };
-    let (pictures, rules) = layouts(&content, options);
+    let strip = explanation.filter(|it| !it.logs.is_empty()).map(|it| strip(&run, it, lang));
+    let (pictures, rules) = strip.clone().map_or_else(|| layouts(&content, options), |strip| (strip, String::new()));
     let departures = departures(lang, session);
     let name = with_departures(title.unwrap_or(protocol), departures.clone());
     let alt = format!("{name}{}{}", lang.pick(": ", "："), plain_text(&text));
@@ -130,14 +133,40 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     }
     write_markup(&mut svg, "aside", &longest_text(scenario, lang).unwrap_or_default());
     write_markup(&mut svg, "p", &text);
-    svg.put(&format!("</section><div>{pictures}</div>"));
-    if let Some(explanation) = explanation {
+    svg.put(&if strip.is_some() {
+        format!("</section>{pictures}")
+    } else {
+        format!("</section><div>{pictures}</div>")
+    });
+    if let Some(explanation) = explanation.filter(|_| strip.is_none()) {
         svg.open("ol", &[]);
         explanation.sentences.iter().for_each(|sentence| svg.element("li", &[], Some(sentence)));
         svg.close("ol");
     }
     svg.put("</main></foreignObject>");
     Poster { svg: svg.end(), alt, is_pair: content.is_pair() }
+}
+
+/// Returns the steps with their logs. Each has a roomy picture and a small one, of which the style sheet shows one.
+fn strip(run: &Session, explanation: &Explanation, lang: Lang) -> String {
+    let mut pen = Pen::new(run, &ExportOptions { chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(run) });
+    pen.svg.open("ol", &[("class", "strip")]);
+    let roomy = StepLogs::side_by_side(&explanation.logs, ROOMY_STRIP_WIDTH, lang);
+    for ((logs, roomy), sentence) in explanation.logs.iter().zip(roomy).zip(&explanation.sentences) {
+        pen.svg.open("li", &[]);
+        for (class, (figure, size)) in [("roomy", roomy), ("small", logs.picture(SMALL_LOGS_WIDTH, false, lang))] {
+            let [width, height] = [size.x, size.y].map(px);
+            let view_box = format!("0 0 {width} {height}");
+            let place = [("viewBox", view_box.as_str()), ("width", &width), ("height", &height)];
+            pen.svg.open("svg", &[[("xmlns", SVG), ("class", class), ("fill", "none")], place].concat());
+            draw_figure(&mut pen, &figure);
+            pen.svg.close("svg");
+        }
+        pen.svg.element("span", &[], Some(sentence));
+        pen.svg.close("li");
+    }
+    pen.svg.close("ol");
+    pen.svg.take()
 }
 
 /// Returns the run where its figure starts. Like the frame, it stops at the first open question.
@@ -177,7 +206,10 @@ fn write_markup(svg: &mut Svg, tag: &str, text: &str) {
 fn layouts(content: &Content<'_>, options: &PosterOptions<'_>) -> (String, String) {
     let (run, is_pair) = (content.run, content.is_pair());
     let mut pen = Pen::new(run, &ExportOptions { chinese: options.lang == Lang::Zh, ..ExportOptions::up_to_here(run) });
-    let chart = (content.view == FrameView::Diagram).then(|| chart(run, options));
+    let mut chart = (content.view == FrameView::Diagram).then(|| chart(run, options));
+    if let Some((chart, explanation)) = chart.as_mut().zip(content.explanation) {
+        part::panels(|| chart.show_znodes_of(&explanation.chain));
+    }
     let heights = &match &chart {
         Some(_) if content.explanation.is_some() => CHAIN_HEIGHTS.to_vec(),
         Some(_) => [options.heights, &[UPRIGHT_HEIGHT]].concat(),

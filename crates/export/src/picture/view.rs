@@ -76,7 +76,11 @@ pub(super) fn draw_flow_so_far(pen: &mut Pen, run: &Session, position: usize, re
         let fitted = |count: usize| {
             let mut options = ChartOptions::new(&run.view_at(position), position - count..position, lang);
             (options.end_tick, options.hides_rest) = (end_tick, true);
-            fitted(&Chart::new(run.history(), &options), rect)
+            let mut chart = Chart::new(run.history(), &options);
+            if let Some(chain) = chain {
+                part::panels(|| chart.show_znodes_of(chain));
+            }
+            fitted(&chart, rect, chain)
         };
         let mut counts =
             std::iter::successors(Some(position.min(MAX_EVENTS)), |count| (*count > 0).then(|| count * 2 / 3));
@@ -87,8 +91,14 @@ pub(super) fn draw_flow_so_far(pen: &mut Pen, run: &Session, position: usize, re
 }
 
 /// Returns the layout at the largest magnification that fits. Only a slide is magnified.
-fn fitted(chart: &Chart, Rect { width, height, .. }: Rect) -> Option<(Layout, f64)> {
-    let at = |zoom: f64| (Layout::new(chart.clone(), Frame::level(width / zoom, height / zoom, chart)), zoom);
+fn fitted(chart: &Chart, Rect { width, height, .. }: Rect, chain: Option<&Chain>) -> Option<(Layout, f64)> {
+    let at = |zoom: f64| {
+        let frame = Frame::level(width / zoom, height / zoom, chart);
+        match chain.filter(|_| zoom < 1.0) {
+            Some(chain) => (Layout::around_chain(chart.clone(), frame, chain), zoom),
+            None => (Layout::new(chart.clone(), frame), zoom),
+        }
+    };
     let is_short = |(layout, zoom): &(Layout, f64)| layout.size().x * zoom <= width + 1.0;
     let is_low = |(layout, zoom): &(Layout, f64)| layout.size().y * zoom <= height + 1.0;
     let zooms = ZOOMS.into_iter().filter(|zoom| *zoom <= 1.0 || width > 1_000.0);

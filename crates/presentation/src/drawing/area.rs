@@ -69,21 +69,21 @@ impl Area {
         format!("M{x} {y}h{w}{arc} {r} {r}v{h}{arc}-{r} {r}h-{w}{arc}-{r}-{r}v-{h}{arc} {r}-{r}Z")
     }
 
-/// Returns diagonal lines that fill the box. They keep their places however the box is cut.
-pub(super) fn hatching(&self) -> String {
-    const PITCH: f64 = 9.0;
-    let left = self.middle.x - self.half_width;
-    let right = self.middle.x + self.half_width;
-    let top = self.middle.y - self.half_height + 1.0;
-    let bottom = self.middle.y + self.half_height - 1.0;
-    let sums = ((left + top) / PITCH).ceil() as i64..=((right + bottom) / PITCH) as i64;
-    let diagonal = |sum: f64| {
-        let from = left.max(sum - bottom);
-        let to = right.min(sum - top);
-        path(&[Point::new(from, sum - from), Point::new(to, sum - to)], false)
-    };
-    sums.map(|index| diagonal(index as f64 * PITCH)).collect()
-}
+    /// Returns diagonal lines that fill the box. They keep their places however the box is cut.
+    pub(super) fn hatching(&self) -> String {
+        const PITCH: f64 = 9.0;
+        let left = self.middle.x - self.half_width;
+        let right = self.middle.x + self.half_width;
+        let top = self.middle.y - self.half_height + 1.0;
+        let bottom = self.middle.y + self.half_height - 1.0;
+        let sums = ((left + top) / PITCH).ceil() as i64..=((right + bottom) / PITCH) as i64;
+        let diagonal = |sum: f64| {
+            let from = left.max(sum - bottom);
+            let to = right.min(sum - top);
+            path(&[Point::new(from, sum - from), Point::new(to, sum - to)], false)
+        };
+        sums.map(|index| diagonal(index as f64 * PITCH)).collect()
+    }
 
     /// Returns the point of the box that is nearest to `to`.
     pub(super) fn nearest(&self, to: Point) -> Point {

@@ -166,7 +166,7 @@ impl DrawnEntry {
         let has_two_lines = 2.0 * area.half_height >= MIN_TWO_LINE_HEIGHT;
         let command = self.command_within(if has_two_lines { room } else { room - self.id_width() - SPACE });
         let id = self.id.clone();
-        if command.is_empty() {
+        if command.is_empty() || !has_two_lines && command != self.command && room < FULL_SIZE.x {
             return vec![(area.middle, id, Emphasis::Strong)];
         }
         let [first, second] = if has_two_lines {
@@ -191,7 +191,7 @@ fn fitted_apart(text: &str, shared: usize, width: f64) -> String {
     let difference = text[shared..].split(SEPARATORS).find(|part| !part.is_empty()).unwrap_or_default();
     let start = text.len() - text[shared..].trim_start_matches(SEPARATORS).len();
     let word = &text[text[..start].rfind(SEPARATORS).map_or(0, |at| at + 1)..start + difference.len()];
-    let differs = |form: &str| form.to_ascii_lowercase().contains(&difference.to_ascii_lowercase());
+    let differs = |form: &str| shared == 0 || form.to_ascii_lowercase().contains(&difference.to_ascii_lowercase());
     let whole_parts = abridged(text, |form| differs(form) && fits(form)).or_else(|| abridged(word, fits));
     let is_legible = |cut: &String| cut.trim_matches('…').chars().count() >= MIN_FRAGMENT_LETTERS;
     whole_parts.or_else(|| Some(cut_apart(text, shared, width)).filter(is_legible)).unwrap_or_default()

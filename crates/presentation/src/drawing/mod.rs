@@ -20,5 +20,7 @@ pub mod logs;
 pub mod options;
 pub mod palette;
 pub mod points;
+#[cfg(test)]
+mod samples;
 pub mod stage;
 pub mod tables;

@@ -9,7 +9,7 @@ catalogue! {
         committed: "committed" | "已提交",
         stored: "stored" | "已存储",
         applied: "applied" | "已执行",
-        overwritten: "overwritten" | "被覆盖",
+        key: "Hollow: stored. Filled: applied. Band: committed." | "空心：已存储。实底：已执行。底纹：已提交。",
         terms: "Number: term. Grey: no-op." | "数字：任期。灰色：空操作。",
         ballots: "Number: ballot. Grey: no-op." | "数字：提案编号。灰色：空操作。",
         zxids: "Number: zxid (epoch:count)." | "数字：zxid（纪元:计数）。",
@@ -22,6 +22,7 @@ catalogue! {
 catalogue! {
     pub struct PhaseWords {
         no_leader: "no leader" | "没有领导者",
+        new_leader: "new leader" | "新领导者",
         election: "election" | "选举",
         discovery: "discovery" | "发现",
         synchronization: "synchronization" | "同步",
@@ -31,8 +32,8 @@ catalogue! {
         prepare: "prepare" | "准备",
         accept: "accept" | "接受",
         wins: "{node} wins" | "{node} 当选",
-        accepts_epoch: "a quorum accepts {node}’s epoch" | "法定人数 接受 {node} 的 新纪元",
-        has_history: "a quorum has {node}’s history" | "法定人数 已有 {node} 的 历史",
+        accepts_epoch: "a quorum accepts {node}’s epoch" | "{node} 的新纪元 获得通过",
+        has_history: "a quorum has {node}’s history" | "{node} 的历史 已同步",
         messages: "{count:1 message|# messages}" | "{count} 条消息",
         click_to_open: "Click to see its messages" | "点击查看其中的消息",
     }
@@ -50,8 +51,16 @@ catalogue! {
         session: "session" | "会话",
         session_owns: "session, owns" | "会话，拥有",
         disconnected: "disconnected" | "已断开",
-        still_alive: "disconnected, but alive" | "已断开， 会话仍有效",
-        expired: "expired, but {client} has not been told" | "已过期， 但 {client} 还不知道",
+        still_alive: "disconnected, still alive" | "已断开，会话仍有效",
+        expired: "expired, but {client} has not been told" | "已过期，但 {client} 还不知道",
+        expired_briefly: "over" | "过期",
+        ephemeral: "ephemeral, owned by" | "临时节点，属于",
+        exists: "exists" | "存在",
+        shortage: "has {have}, needs {need}" | "只有 {have}，需要 {need}",
+        no_answer: "no answer arrives" | "答复没有送到",
+        is_down: "is down" | "已停机",
+        is_paused: "is paused" | "已暂停",
+        is_cut_off: "is cut off" | "被隔离",
         watches: "{client} watches" | "{client} 监视",
     }
 }

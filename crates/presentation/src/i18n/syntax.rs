@@ -181,6 +181,7 @@ fn argument(word: &str) -> Help {
             "打开最近一个结果的因果链，或某个节点最近一步的因果链",
         ),
         "settings" => ("The labels of `set` lines in the flow", "消息流中 `set` 行的标签"),
+        "set-up" => ("The part of the flow before the first caption", "消息流中第一条解说之前的部分"),
         "heartbeats" => ("Heartbeats, pings and their replies", "心跳、ping 及其回复"),
         "old-faults" => ("The losses that follow from earlier faults", "先前的故障造成的消息丢失"),
         "zh" => ("The Chinese translation", "中文译文"),

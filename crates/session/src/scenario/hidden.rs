@@ -13,7 +13,8 @@ const HEARTBEATS: &str = "heartbeats";
 const OLD_FAULTS: &str = "old-faults";
 const QUORUMS: &str = "quorums";
 const SETTINGS: &str = "settings";
-const GROUPS: [&str; 5] = [HEARTBEATS, CLIENTS, OLD_FAULTS, QUORUMS, SETTINGS];
+const SET_UP: &str = "set-up";
+const GROUPS: [&str; 6] = [HEARTBEATS, CLIENTS, OLD_FAULTS, QUORUMS, SETTINGS, SET_UP];
 
 /// The words of a `hide` line.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
@@ -42,7 +43,7 @@ impl Hidden {
 
     /// Returns the words that hide messages.
     pub(crate) fn of_messages(self) -> Vec<&'static str> {
-        self.0.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS, SETTINGS].contains(word)).collect()
+        self.0.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS, SETTINGS, SET_UP].contains(word)).collect()
     }
 
     /// Whether a learner could not find on the stage what the command acts on.
@@ -72,6 +73,11 @@ impl Hidden {
         use Command::{SetDisk, SetDuplication, SetLatency, SetLinkLoss, SetLoss};
         matches!(command, SetLatency { .. } | SetDisk { .. } | SetLoss(_) | SetLinkLoss(..) | SetDuplication(_))
             && self.has(SETTINGS)
+    }
+
+    /// Whether the flow begins at the first caption.
+    pub fn has_set_up(self) -> bool {
+        self.has(SET_UP)
     }
 
     pub fn has_quorums(self) -> bool {
@@ -134,7 +140,7 @@ fn checked(typed: &str, column: u32, settings: &Settings) -> ParseResult<String>
 
 fn expected(protocol: ProtocolName) -> &'static [ExpectedInput] {
     use ExpectedInput::Word;
-    with_protocol!(protocol, P => &[Word(HEARTBEATS), Word(CLIENTS), Word(OLD_FAULTS), Word(QUORUMS), Word(SETTINGS), ExpectedInput::Kind(P::NAME)])
+    with_protocol!(protocol, P => &[Word(HEARTBEATS), Word(CLIENTS), Word(OLD_FAULTS), Word(QUORUMS), Word(SETTINGS), Word(SET_UP), ExpectedInput::Kind(P::NAME)])
 }
 
 #[cfg(test)]

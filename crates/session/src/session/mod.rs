@@ -342,6 +342,9 @@ impl Session {
     ///
     /// Returns the command, or `None` if there is none or [`Session::undo_refusal`] returns an error.
     pub fn undo(&mut self) -> Option<Command> {
+        if self.undoes_edit() {
+            self.remember_outline();
+        }
         let command = if self.undo_refusal().is_some() { None } else { self.tree.undo() }?;
         debug_assert!(self.tree.is_consistent(), "{}", self.text(true));
         self.restart_comparison();

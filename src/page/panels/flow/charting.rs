@@ -7,7 +7,8 @@ use crate::page::state::model::{HistoryHandle, Shared};
 use crate::page::widgets::deferred_render::use_render_delay;
 use crate::page::widgets::slices::use_slices;
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, events_around};
-use paxos_session::{SLICE_EVENTS, Slice};
+use paxos_session::why::Chain;
+use paxos_session::{SLICE_EVENTS, Slice, part};
 use std::cell::{Cell, OnceCell};
 use std::ops::Range;
 use yew::prelude::*;
@@ -21,6 +22,60 @@ pub(super) struct Charted {
     pub options: ChartOptions,
     /// Whether the layout still shows the run before an edit, whose messages have other ids.
     pub is_stale: bool,
+}
+
+/// What the user has opened.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct Unfolded {
+    /// The ticks whose routine messages are drawn in full.
+    routine: Vec<Range<u64>>,
+    /// The first tick of each phase.
+    phases: Vec<u64>,
+}
+
+impl Unfolded {
+    pub fn toggling(&self, ticks: Range<u64>) -> Self {
+        let mut next = self.clone();
+        next.routine.retain(|known| *known != ticks);
+        if !self.routine.contains(&ticks) {
+            next.routine.push(ticks);
+        }
+        next
+    }
+
+    pub fn opening(&self, phase: u64) -> Self {
+        let mut next = self.clone();
+        next.phases.push(phase);
+        next
+    }
+}
+
+/// How the picture makes do with too little room.
+#[derive(Clone, PartialEq)]
+enum Saving {
+    /// It only shortens labels, and then scrolls.
+    Nothing,
+    /// It folds the phases, except those that begin at these ticks.
+    Phases(Vec<u64>),
+    /// It squeezes all but this chain.
+    Rest(Shared<Chain>),
+}
+
+impl Saving {
+    fn of(props: &FlowProps, chart: &Chart, unfolded: &Unfolded) -> Self {
+        let is_whole = props.inquiry.as_ref().is_some_and(|it| it.is_authored() && it.opened_step.is_none());
+        match props.chain() {
+            Some(chain) if props.offer.is_in_frame && is_whole => Self::Rest(chain.clone()),
+            // An author may speak of any message, and a puzzle's solution may be any.
+            _ if props.offer.is_in_frame || props.board.is_some() || props.run.previewer.is_none() => Self::Nothing,
+            _ if props.view.caption.is_some() => Self::Nothing,
+            chain => {
+                let steps = chain.iter().flat_map(|chain| &chain.links).map(|link| link.step.event + 1);
+                let open = steps.chain([props.view.position]).filter_map(|position| chart.phase_at(position));
+                Self::Phases(open.chain(unfolded.phases.iter().copied()).collect())
+            }
+        }
+    }
 }
 
 /// The steps towards one layout.
@@ -47,8 +102,8 @@ impl Job {
 }
 
 #[hook]
-pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &[Range<u64>], zoom: f64) -> Charted {
-    let wanted = use_throttled(props, chart_options(props, unfolded));
+pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &Unfolded, zoom: f64) -> Charted {
+    let wanted = use_throttled(props, chart_options(props, &unfolded.routine));
     let job = Shared::from(use_memo(wanted, |(history, options)| Job {
         history: history.clone(),
         options: options.clone(),
@@ -68,9 +123,20 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &[Ran
         job.chart();
         true
     });
-    let layout = use_memo((drawn.clone(), viewport.size, zoom), |(drawn, (width, height), zoom)| {
-        let frame = Frame::new(*width, *height, &drawn.chart().lanes);
-        Layout::new(drawn.chart().clone(), frame.stretched(*zoom))
+    let saving = Saving::of(props, drawn.chart(), unfolded);
+    let about_tree = props.chain().filter(|_| props.view.protocol.keeps_tree()).cloned();
+    let inputs = (drawn.clone(), viewport.size, zoom, saving, about_tree);
+    let layout = use_memo(inputs, |(drawn, (width, height), zoom, saving, about_tree)| {
+        let mut chart = drawn.chart().clone();
+        if let Some(chain) = about_tree {
+            part::panels(|| chart.show_znodes_of(chain));
+        }
+        let frame = Frame::new(*width, *height, &chart).stretched(*zoom);
+        match saving {
+            Saving::Nothing => Layout::new(chart, frame),
+            Saving::Phases(open) => Layout::with_folded_phases(chart, frame, open),
+            Saving::Rest(chain) => Layout::around_chain(chart, frame, chain),
+        }
     });
     Charted { layout: Shared::from(layout), options: drawn.options.clone(), is_stale: drawn.history != job.history }
 }

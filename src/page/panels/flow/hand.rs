@@ -102,6 +102,8 @@ pub(super) enum Output {
     Request(Request),
     /// Unfolds the routine messages of these ticks, or folds them again.
     Fold(Range<u64>),
+    /// Opens the folded phase that begins at this tick.
+    Open(u64),
     /// Scrolls the picture by this much.
     Pan(Point),
 }
@@ -132,6 +134,8 @@ struct Press {
 pub(super) struct Hand {
     pub target: Option<Target>,
     pub grip: Grip,
+    /// The number of events before the place that the mouse is over, if the picture shows logs.
+    position: Option<usize>,
     press: Option<Press>,
     /// A command that has just moved to this tick, where it gets a new line.
     moved: Option<(Command, u64)>,
@@ -161,7 +165,7 @@ fn tick_of(layout: &Layout, target: Target) -> Option<u64> {
         Target::Pin(line) => {
             layout.chart.pin_of_line(line).filter(|(pin, _)| pin.command.awaited().is_none()).map(|it| it.1)
         }
-        Target::Line(..) | Target::Fold(..) | Target::Outcome(_) => None,
+        Target::Line(..) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => None,
     }
 }
 
@@ -202,6 +206,13 @@ impl Hand {
         !self.is_dragging() && (is_message || self.has_moved_pin)
     }
 
+    /// Returns the number of events before the moment whose logs the user asks for: with the mouse, a tap or the keys.
+    pub fn pointed_position(&self, layout: &Layout) -> Option<usize> {
+        let target = self.target.filter(|_| self.grip != Grip::Hover && layout.frame.shows_logs());
+        let along = target.and_then(|target| layout.anchor(&target)).map(|at| layout.frame.split(at).0);
+        along.map(|along| layout.position_at(along)).or(self.position)
+    }
+
     pub fn dragged_tick(&self) -> Option<u64> {
         self.press.as_ref().filter(|_| self.is_dragging()).map(|press| press.tick)
     }
@@ -212,7 +223,9 @@ impl Hand {
             _ if self.is_dragging() => Some("is-dragging"),
             Target::Message(_) | Target::Head(_) | Target::Pin(_) if self.grip == Grip::Held => Some("is-holding"),
             Target::Head(_) | Target::Pin(_) => Some("can-drag"),
-            Target::Message(_) | Target::Line(..) | Target::Fold(..) | Target::Outcome(_) => Some("can-click"),
+            Target::Message(_) | Target::Line(..) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => {
+                Some("can-click")
+            }
         }
     }
 
@@ -234,6 +247,14 @@ impl Hand {
     }
 
     pub fn handle_input(&mut self, input: Input, layout: &Layout, can: Abilities) -> Vec<Output> {
+        match input {
+            Input::Move(at) if self.press.is_none() && layout.frame.shows_logs() => {
+                let along = layout.frame.split(at).0;
+                self.position = (along >= layout.frame.gutter).then(|| layout.position_at(along));
+            }
+            Input::Leave | Input::Key { .. } => self.position = None,
+            _ => {}
+        }
         match input {
             Input::Down { at, is_touch } => self.press_at(at, is_touch, layout, can),
             Input::Move(at) if self.press.is_some() => return self.drag_to(at, layout, can),
@@ -266,7 +287,7 @@ impl Hand {
 
     fn let_go(&mut self) -> Vec<Output> {
         let had_selected = self.grip == Grip::Held && self.target.and_then(Target::message).is_some();
-        *self = Self::default();
+        *self = Self { position: self.position, ..Self::default() };
         Vec::from_iter(had_selected.then_some(Output::Request(Request::Select(None))))
     }
 
@@ -274,6 +295,8 @@ impl Hand {
         let mut outputs = self.let_go();
         if let Some(Target::Fold(from, to)) = target {
             outputs.push(Output::Fold(from..to));
+        } else if let Some(Target::Phase(tick)) = target {
+            outputs.push(Output::Open(tick));
         } else if let Some(target) = target {
             self.target = Some(target);
             self.grip = Grip::Held;

@@ -1,6 +1,7 @@
 //! Passes the browser's events to the [`Hand`], and carries out what it decides.
 
 use super::Request;
+use super::charting::Unfolded;
 use super::hand::{Abilities, Grip, Hand, Input, Key, Output};
 use super::viewport::Viewport;
 use crate::page::browser::platform::Listener;
@@ -8,7 +9,6 @@ use crate::page::state::model::Shared;
 use paxos_presentation::drawing::flow::Layout;
 use paxos_presentation::drawing::stage::geometry::Point;
 use std::cell::RefCell;
-use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -30,7 +30,7 @@ struct Context {
     viewport: Viewport,
     abilities: Abilities,
     on_request: Callback<Request>,
-    unfolded: UseStateHandle<Vec<Range<u64>>>,
+    unfolded: UseStateHandle<Unfolded>,
     render: UseForceUpdateHandle,
 }
 
@@ -44,11 +44,8 @@ impl Context {
         for output in outputs {
             match output {
                 Output::Request(request) => self.on_request.emit(request),
-                Output::Fold(ticks) => {
-                    let mut all: Vec<_> = self.unfolded.iter().filter(|known| **known != ticks).cloned().collect();
-                    all.extend(Some(ticks).filter(|ticks| !self.unfolded.contains(ticks)));
-                    self.unfolded.set(all);
-                }
+                Output::Fold(ticks) => self.unfolded.set(self.unfolded.toggling(ticks)),
+                Output::Open(tick) => self.unfolded.set(self.unfolded.opening(tick)),
                 Output::Pan(by) => {
                     let offset = self.viewport.offset();
                     self.viewport.scroll_to(Point::new(offset.x + by.x, offset.y + by.y));
@@ -133,7 +130,7 @@ pub(super) fn use_input(
     viewport: &Viewport,
     abilities: Abilities,
     on_request: &Callback<Request>,
-    unfolded: &UseStateHandle<Vec<Range<u64>>>,
+    unfolded: &UseStateHandle<Unfolded>,
 ) -> Handlers {
     let sheet = use_node_ref();
     let render = use_force_update();

@@ -64,8 +64,7 @@ pub(super) struct HeadsProps {
 /// The heads stay in place while time scrolls beneath them.
 #[component]
 pub(super) fn Heads(HeadsProps { layout, figure, is_opaque, scale }: &HeadsProps) -> Html {
-    let frame = &layout.frame;
-    let size = frame.point(frame.gutter - if frame.has_wide_gutter() { 10.0 } else { 4.0 }, frame.breadth);
+    let size = layout.frame.gutter_size();
     canvas(if *is_opaque { "flow-heads is-opaque" } else { "flow-heads" }, size, *scale, None, render_shapes(figure))
 }
 

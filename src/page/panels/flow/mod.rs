@@ -35,6 +35,7 @@ use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, NetworkLink};
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::flow::{Layout, StoryLabel, Target, Tense};
+use paxos_presentation::drawing::logs::Cluster;
 use paxos_presentation::drawing::stage::figure::Figure;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::flow::FlowLabels;
@@ -159,7 +160,7 @@ pub(crate) struct FlowProps {
 pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let words = FlowLabels::of(props.lang);
     let hand = use_mut_ref(Hand::default);
-    let unfolded = use_state_eq(Vec::new);
+    let unfolded = use_state_eq(charting::Unfolded::default);
     let viewport = use_viewport();
     let zoom = use_state_eq(|| 0);
     let charted = charting::use_layout(props, &viewport, &unfolded, menu::ZOOMS[*zoom]);
@@ -187,13 +188,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
-    // A chain hides the cursor, so the heads show the servers as its outcome leaves them, or as a puzzle
-    // finds them.
-    let outcome = props.chain().map(|chain| chain.outcome.event + 1);
-    let shown_at = props.board.as_ref().map(|board| board.start).or(outcome);
-    let explained = use_memo((shown_at, props.run.history.clone()), |(position, history)| {
-        history.read(|history| Some(history.nodes_at((*position)?)))
-    });
+    let heads = use_heads(props, &layout, hand.borrow().pointed_position(&layout).filter(|_| !is_busy));
     let window = viewport.window(&layout);
     let size = layout.size();
     let scale = viewport.scale;
@@ -224,7 +219,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                     {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags, abilities)}</> })}
                 </div>
                 {canvas("flow-ring", size, scale, None, invitation(props, &layout).unwrap_or_default())}
-                <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={layout.heads(explained.as_deref().unwrap_or(&props.view.nodes))} {scale} />
+                <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={(*heads).clone()} {scale} />
                 <layers::ScrolledWords layout={layout.clone()} figure={scrolled_words(props, &shown, &viewport)} {scale} />
             </div>
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
@@ -238,6 +233,24 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                 {is_docked} is_hidden={is_behind_chain} />
         </div>
     }
+}
+
+/// Paints the gutter at the moment under the pointer, or else at the cursor. A chain hides the cursor, so the gutter
+/// then shows the step that the user points at, or the outcome. A puzzle has no cursor either, and shows its start,
+/// or the logs at its end.
+#[hook]
+fn use_heads(props: &FlowProps, layout: &Shared<Layout>, pointed: Option<usize>) -> Rc<Figure> {
+    let link = props.inquiry.as_ref().and_then(|inquiry| props.chain()?.links.get(inquiry.shown_step()?));
+    let step = link.map(|link| &link.step).or(props.chain().map(|chain| &chain.outcome)).filter(|_| pointed.is_none());
+    let of_puzzle =
+        props.board.as_ref().map(|board| if layout.frame.shows_logs() { layout.chart.events.end } else { board.start });
+    let position = pointed.or(step.map(|step| step.event + 1)).or(of_puzzle);
+    let cursor = position.is_none().then(|| props.view.clone());
+    let history = props.run.history.clone();
+    use_memo((layout.clone(), history, position, cursor, step.cloned()), |(layout, history, position, _, step)| {
+        let replayed = history.read(|history| Some(Cluster::at(history, (*position)?)));
+        layout.heads(&replayed.unwrap_or_else(|| Cluster::of_view(&props.view)), step.as_ref())
+    })
 }
 
 /// Rings the message or the line on which the learner is invited to act.
@@ -267,6 +280,7 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
     let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
     classes!(
         shape,
+        (frame.log_slots() > 0).then(|| format!("has-{}-slots", frame.log_slots())),
         (is_over || props.board.is_some() || props.offer.hides_cursor).then_some("is-over"),
         props.chain().map(|_| "is-explaining")
     )
@@ -297,7 +311,7 @@ fn previewed_ghost(props: &FlowProps, layout: &Layout, prospect: Prospect) -> Op
 
 fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
     let Some(chain) = props.chain() else { return Html::default() };
-    let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
+    let pointed = props.inquiry.as_ref().and_then(Inquiry::shown_step);
     let ghost = props.inquiry.as_ref().and_then(Inquiry::ghost);
     let layers = || {
         ghost
@@ -313,7 +327,7 @@ fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
 /// has just made the edit with which it starts. A frame is too small for that.
 #[hook]
 fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
-    let pointed = props.inquiry.as_ref().and_then(|inquiry| inquiry.pointed);
+    let pointed = props.inquiry.as_ref().and_then(Inquiry::shown_step);
     let is_about_edit = props.board.is_some()
         || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some() && !props.offer.is_in_frame);
     let chain = props.chain().cloned();
@@ -337,6 +351,7 @@ fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool, can: 
     }
     let selected = if let Some(Selection::Message(id)) = props.selection { Some(Target::Message(id)) } else { None };
     let mut figures: Vec<_> = selected.iter().chain(&hand.target).map(|target| layout.highlight(target)).collect();
+    figures.extend(hand.pointed_position(layout).filter(|_| !hand.is_dragging()).map(|it| layout.moment_line(it)));
     let marked = props.board.as_ref().and_then(|board| board.marked_place).filter(|_| props.chain().is_none());
     figures.extend(marked.map(|(node, tick)| layout.marker(node, tick)));
     if !props.is_playing && props.has_cursor() {
@@ -352,7 +367,7 @@ fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool, can: 
 fn use_axis(props: &FlowProps, layout: &Shared<Layout>, is_unzoomed: bool) {
     let on_request = props.on_request.clone();
     let is_whole = layout.chart.events == (0..props.run.event_count) && !props.run.hides_rest;
-    let lines_up = is_whole && is_unzoomed && layout.frame.has_wide_gutter() && !layout.scrolls();
+    let lines_up = is_whole && is_unzoomed && layout.frame.matches_track() && !layout.scrolls();
     use_effect_with(lines_up.then(|| layout.clone()), move |layout| {
         on_request.emit(Request::Axis(layout.as_ref().map(|layout| Shared::new(TimeScale::through(layout.knots())))));
     });

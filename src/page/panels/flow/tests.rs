@@ -26,7 +26,7 @@ fn lay_out(session: &Session) -> Layout {
     let mut options = ChartOptions::new(&session.view(), 0..history.event_count(), Lang::En);
     options.own_lines = session.puzzle().map(|puzzle| puzzle.own_lines.into());
     let chart = Chart::new(history, &options);
-    let frame = Frame::new(1280.0, 560.0, &chart.lanes);
+    let frame = Frame::new(1280.0, 560.0, &chart);
     Layout::new(chart, frame)
 }
 

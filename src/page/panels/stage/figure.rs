@@ -1,13 +1,13 @@
 //! Translates the figures of `drawing` into SVG elements. The style sheet gives each paint its colour.
 
+use paxos_presentation::drawing::area::Area;
 use paxos_presentation::drawing::brush::{Brush, Paint};
 use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::entry::DrawnEntry;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
 use paxos_presentation::drawing::palette::OWNER_CLASSES;
-use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
-use paxos_presentation::drawing::area::Area;
-use paxos_presentation::drawing::entry::DrawnEntry;
 use paxos_presentation::drawing::points::Point;
+use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
 use yew::prelude::*;
 
 /// Returns the classes that give an element the value's colour.

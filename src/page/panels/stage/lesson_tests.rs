@@ -214,8 +214,13 @@ fn the_lowest_stage_shows_what_a_question_is_about() {
     for (id, expected) in [
         (
             "three-copies",
-            &["n1 | x=blue | term 3", "n2 | x=blue | term 3", "n3 | x=blue | term 3", "n4 | term 3", "n5 | ∅ | term 3"]
-                [..],
+            &[
+                "n1 | 1 | x=blue | term 3",
+                "n2 | 1 | x=blue | term 3",
+                "n3 | 1 | x=blue | term 3",
+                "n4 | term 3",
+                "n5 | 2 | term 3",
+            ][..],
         ),
         ("second-proposer", &["promise · voted blue"]),
         ("primary-and-backup", &["n1 | primary", "n2 | backup", "c1 | client", "c2 | client", "request green"]),

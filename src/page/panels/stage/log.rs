@@ -7,12 +7,12 @@ use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::measure::use_size;
 use paxos_engine::node::Slot;
 use paxos_engine::specs::ProtocolName;
+use paxos_presentation::drawing::entry::{DrawnEntry, EntryState, FULL_SIZE, SMALL_SIZE};
 use paxos_presentation::drawing::hues::DrawnValue;
+use paxos_presentation::drawing::points::Point;
 use paxos_presentation::drawing::stage::log::rival_choice;
 use paxos_presentation::drawing::stage::protocol::{ClientFaces, established_ballot, log_words};
 use paxos_presentation::drawing::tables::log::{columns_in, entry_width, server_rows, short_name};
-use paxos_presentation::drawing::entry::{DrawnEntry, EntryState, FULL_SIZE, SMALL_SIZE};
-use paxos_presentation::drawing::points::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::choice::LogColorWords;
 use paxos_presentation::i18n::course::QuestionWords;
@@ -22,7 +22,7 @@ use paxos_presentation::i18n::words::log::{LogWords, entry_text};
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::{CellView, ClientView, EntryView, NodeView, SlotView, View, with_running};
 use std::ops::Range;
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Describes a client for screen readers.
@@ -55,6 +55,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     let size = use_size(&root);
     let colors = use_context::<ValueColors>().unwrap_or_default();
     let scrolled = use_state_eq(|| false);
+    use_table_size(&root, server_rows(view), view.log.as_ref().map_or(0, |log| log.slots.len()));
     let Some(log) = &view.log else { return Html::default() };
     let width = size.map_or(f64::INFINITY, |(width, _)| width);
     let in_sight = columns_in(width);
@@ -72,7 +73,6 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
     // A frame shows nothing but the log, so it has room for two lines.
     let height = if platform::is_embedded() { FULL_SIZE.y } else { SMALL_SIZE.y };
     let entry_size = Point::new(entry_width(view, height, in_sight, &colors), height);
-    let style = format!("--rows:{};--columns:{}", server_rows(view), log.slots.len());
     let part = |view: &Shared<View>, row| RowCellsProps {
         view: view.clone(),
         row,
@@ -83,7 +83,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
         colors: colors.clone(),
     };
     html! {
-        <div class={classes!("log", log.slots.is_empty().then_some("is-blank"))} {style}>
+        <div class={classes!("log", log.slots.is_empty().then_some("is-blank"))}>
             <div class="log-scroll" ref={root} tabindex="0" role="region" aria-label={words.caption} aria-busy={deferred.then_some("true")} {onscroll}>
                 { table(view, *lang, |row| html! {
                     <>
@@ -100,6 +100,17 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
             </ul>
         </div>
     }
+}
+
+/// Tells the style sheet how large the table is. The page's policy forbids a `style` attribute.
+#[hook]
+fn use_table_size(root: &NodeRef, rows: usize, columns: usize) {
+    use_effect_with((root.clone(), [("--rows", rows), ("--columns", columns)]), |(root, counts)| {
+        let Some(element) = root.cast::<HtmlElement>() else { return };
+        for (name, count) in counts {
+            drop(element.style().set_property(name, &count.to_string()));
+        }
+    });
 }
 
 /// Renders the table, calling `cells` for the contents of each row.

@@ -6,7 +6,7 @@
 
 pub mod actions;
 pub(crate) mod connections;
-pub(super) mod figure;
+pub(crate) mod figure;
 mod hulls;
 #[cfg(test)]
 mod lesson_tests;

@@ -8,7 +8,7 @@ mod words;
 pub use title::view_name;
 
 use super::dialogs::open_dialog;
-use super::dock::{dock, use_authors_chain};
+use super::dock::{dock, shows_strip, use_authors_chain};
 use super::flow::flow;
 use super::guide::{answer_buttons, way_on};
 use super::keyboard::use_keyboard;
@@ -57,7 +57,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let has_panels = use_panels(&page, view == FrameView::Why || page.workbench.inquiry.consequence().is_some());
     let has_flow = use_part(Part::Flow, view == FrameView::Diagram);
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
-    let diagram = (view == FrameView::Diagram && has_flow).then(|| flow(&regions, &page));
+    let diagram = (view == FrameView::Diagram && has_flow && !shows_strip(&page)).then(|| flow(&regions, &page));
     let is_as_on_poster = view == embed.show && matches!(view, FrameView::Stage | FrameView::Diagram);
     let keeps_layout = embed.has_poster && is_as_on_poster && page.shown.beside.is_none() && !has_chain;
     let (room, fixed) = poster::use_poster_layout(keeps_layout, view == FrameView::Diagram);

@@ -140,8 +140,7 @@ pub struct Startup {
     pub theme: Theme,
     pub pause_at_captions: bool,
     pub panels: super::workbench::Panels,
-    /// Whether the window has room for two pictures.
-    pub is_wide: bool,
+    pub room: super::arrangement::Room,
 }
 
 pub struct Store {
@@ -173,7 +172,7 @@ impl Store {
             theme: embed.map_or_else(|| settings::theme(storage), |embed| embed.theme),
             pause_at_captions: waits_for_reader && settings::pauses_at_captions(storage),
             panels: settings::panels(storage),
-            is_wide: false,
+            room: super::arrangement::Room::default(),
         }
     }
 

@@ -4,6 +4,7 @@
 use super::storage::MemoryStorage;
 use super::tab::Tab;
 use super::user::screen;
+use crate::page::state::arrangement::Room;
 use crate::page::state::embed::Embed;
 use crate::page::state::parts::PartSet;
 use crate::page::state::route::{CourseScreen, Screen};
@@ -53,14 +54,16 @@ fn an_address_loads_only_what_it_shows() {
 
 #[test]
 fn a_link_that_opens_in_the_flow_asks_for_it_together_with_its_protocol() {
-    let missing = |text: &str, is_wide| {
-        let startup = Startup { is_wide, ..Tab::open(&fragment(text)).store.startup(&[]) };
+    let missing = |text: &str, room| {
+        let startup = Startup { room, ..Tab::open(&fragment(text)).store.startup(&[]) };
         PartSet::missing_at_start(&startup, PartSet::of([Part::Page, Part::Gallery])).names().join(" ")
     };
     let busy = format!("{RAFT}\nclients 1\nload 3 pause 20");
-    assert_eq!(missing(&busy, true), "raft flow");
-    assert_eq!(missing(&busy, false), "raft");
-    assert_eq!(missing(&format!("{busy}\ncaption \"Only the stage shows this.\""), true), "raft");
+    assert_eq!(missing(&busy, Room::Tall), "raft flow");
+    assert_eq!(missing(&busy, Room::Narrow), "raft");
+    let small = "paxos 1\nprotocol raft";
+    assert_eq!([Room::Low, Room::Tall].map(|room| missing(small, room)), ["raft flow", "raft"]);
+    assert_eq!(missing(&format!("{busy}\ncaption \"Only the stage shows this.\""), Room::Tall), "raft");
 }
 
 #[test]

@@ -5,19 +5,19 @@ use super::marks::ignores_message;
 use super::ribbons::stored_entries;
 use super::words::Words;
 use crate::drawing::entry::{DrawnEntry, EntryState};
-use crate::i18n::logs::PeerWords;
-use std::collections::BTreeMap;
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
+use crate::i18n::logs::PeerWords;
 use crate::i18n::naming::condensed;
 use crate::i18n::protocol::{Outline, kind_style};
 use crate::i18n::stage::RoleWords;
-use paxos_engine::node::{Kind, Slot};
+use paxos_engine::node::{Kind, NodeId, Slot};
 use paxos_engine::sim::{LossCause, MessageName};
 use paxos_session::history::commands::RunCommand;
 use paxos_session::{EventKind, EventView, MessageContent, RunHistory, Sample, TraceView};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// With more messages, the chart has a sample. That takes an election among dozens of servers.
@@ -114,9 +114,11 @@ pub(super) fn arrows(
     let ids: Vec<u32> = (first.saturating_sub(MAX_EARLIER_MESSAGES) as u32..last as u32).filter(reaches_in).collect();
     let sample = Sample::new(ids.len(), MAX_ARROWS);
     let edits: Vec<_> = commands.iter().filter(|it| it.message.is_some()).collect();
-    let mut entries = BTreeMap::new();
-    for (slot, entry) in events.iter().flat_map(|event| stored_entries(chart, event)) {
-        entries.insert((slot, entry.id), entry.value);
+    let mut entries: BTreeMap<Slot, Vec<Stored>> = BTreeMap::new();
+    for (index, event) in (chart.events.start..).zip(events) {
+        for (slot, entry) in stored_entries(chart, event) {
+            entries.entry(slot).or_default().push(Stored { event: index, node: event.node, entry });
+        }
     }
     let maker = ArrowMaker { chart, history, events, edits: &edits, options, entries };
     let is_shown = |id: &u32| sample.has(*id) && !history.hides_message(*id) || maker.edits_of(*id).next().is_some();
@@ -133,8 +135,14 @@ struct ArrowMaker<'a> {
     events: &'a [Rc<EventView>],
     edits: &'a [&'a RunCommand<'a>],
     options: &'a ChartOptions,
-    /// The value of each stored entry, by its slot and its id.
-    entries: BTreeMap<(Slot, String), Option<DrawnValue>>,
+    /// For each slot, the entries that the events store, in order.
+    entries: BTreeMap<Slot, Vec<Stored>>,
+}
+
+struct Stored {
+    event: usize,
+    node: Option<NodeId>,
+    entry: DrawnEntry,
 }
 
 impl ArrowMaker<'_> {
@@ -255,12 +263,23 @@ impl ArrowMaker<'_> {
             .any(|it| (it.name.from, it.name.label) == (trace.name.from, trace.name.label))
     }
 
+    fn stored_in(&self, slot: Slot) -> impl DoubleEndedIterator<Item = &Stored> {
+        self.entries.get(&slot).into_iter().flatten()
+    }
+
     fn chip(&self, trace: &TraceView) -> Option<DrawnEntry> {
         let content = &trace.content;
         let (slot, id) = match trace.name.label.kind {
             Kind::RequestVote | Kind::RequestPreVote => {
                 let (end, _) = content.entries_after()?;
                 (end.length.checked_sub(1)?, end.term.to_string())
+            }
+            // A no-op has nothing but its term.
+            Kind::Append => {
+                let slot = content.entries_after()?.0.length;
+                let is_senders = |it: &&Stored| it.node == Some(trace.name.from) && it.event <= trace.sent_by;
+                let entry = &self.stored_in(slot).rfind(is_senders)?.entry;
+                (slot, Some(entry.id.clone()).filter(|_| entry.command.is_empty())?)
             }
             Kind::Notification => {
                 let (_, vote) = content.vote.filter(|_| !content.tells_leader())?;
@@ -272,7 +291,7 @@ impl ArrowMaker<'_> {
             _ => return None,
         };
         let mut chip = DrawnEntry::bare(EntryState::Stored, &id);
-        let stored = self.entries.get(&(slot, id)).cloned().flatten();
+        let stored = self.stored_in(slot).find(|it| it.entry.id == id).and_then(|it| it.entry.value.clone());
         chip.value = stored.or_else(|| DrawnValue::of_message(content, &self.chart.colors));
         Some(chip)
     }

@@ -60,6 +60,13 @@ impl Layout {
                 overlay.outcomes_at(place);
             }
         }
+        for step in chain.links.iter().map(|link| &link.step).filter(|step| step.fact == Fact::MissesExpiry) {
+            if let Some((place, lane)) = self.chart.step_of(step.event).zip(self.chart.find_lane(step.node)) {
+                painter.current_span(lane, place);
+            }
+        }
+        self.paint_znodes(&mut painter.sheet);
+        self.paint_standstill(&chain.outcome, &mut overlay.sheet);
         [painter.sheet.figure(), overlay.sheet.figure(), self.numbers(chain, pointed)]
     }
 

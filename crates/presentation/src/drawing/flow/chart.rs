@@ -5,11 +5,10 @@ use super::marks::labels::label_of;
 use super::phases::{Phase, phases};
 use super::pipes::{Pipe, pipes};
 use super::ribbons::Ribbons;
-use crate::drawing::logs::{Cluster, Overwrite, overwrites};
-use paxos_session::why::Chain;
 use super::walls::{Wall, walls};
 use super::words::{Words, value_name};
 use crate::drawing::hues::DrawnValue;
+use crate::drawing::logs::{Cluster, Overwrite, overwrites};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
@@ -19,6 +18,7 @@ use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
 use paxos_session::history::commands::RunCommand;
 use paxos_session::history::value_colors::ValueColors;
+use paxos_session::why::Chain;
 use paxos_session::{EventKind, EventView, RunHistory, View};
 use std::ops::Range;
 use std::rc::Rc;
@@ -174,17 +174,21 @@ pub struct Chart {
     pub(super) walls: Vec<Wall>,
     pub(super) phases: Vec<Phase>,
     pub(super) pipes: Vec<Pipe>,
+    /// The paths that get a row, because the open chain is about them.
+    pub(super) znode_rows: Vec<String>,
     /// In the order of time.
     pub(super) overwrites: Vec<Overwrite>,
     pub(super) has_grips: bool,
     pub(super) hides_choices: bool,
+    pub(super) has_folded_writes: bool,
 }
 
 impl Chart {
     pub fn new(history: RunHistory<'_>, options: &ChartOptions) -> Self {
         let moments = history.moments();
-        let first = options.events.start;
-        let events: Vec<Rc<EventView>> = options.events.clone().map_while(|index| history.event(index)).collect();
+        let set_up = history.captions().first().filter(|_| history.hidden().has_set_up()).map_or(0, |it| it.0);
+        let first = options.events.start.max(set_up.min(options.events.end));
+        let events: Vec<Rc<EventView>> = (first..options.events.end).map_while(|index| history.event(index)).collect();
         let start = first.checked_sub(1).and_then(|before| moments.get(before)).map_or(0, |moment| moment.tick);
         let mut ticks: Vec<u64> = [start].into_iter().chain(events.iter().map(|event| event.moment.tick)).collect();
         ticks.push(options.end_tick.max(ticks[events.len()]));
@@ -232,6 +236,10 @@ impl Chart {
         self.outcomes.retain(|outcome| steps.contains(&outcome.step));
         self.pins.retain(|pin| steps.contains(&pin.step));
         self.folds.clear();
+        // Without room, an entry would lie far from its event.
+        for ribbon in &mut self.ribbons.lanes {
+            ribbon.insets.retain(|inset| steps.contains(&inset.step));
+        }
         for arrow in &mut self.arrows {
             if messages.contains(&arrow.id) {
                 steps.extend([arrow.sent].into_iter().chain(arrow.arrival_step()));
@@ -263,9 +271,11 @@ impl Chart {
             walls: Vec::new(),
             phases: Vec::new(),
             pipes: Vec::new(),
+            znode_rows: Vec::new(),
             overwrites: Vec::new(),
             has_grips: options.has_grips,
             hides_choices: options.hides_choices,
+            has_folded_writes: false,
         }
     }
 
@@ -438,6 +448,7 @@ impl Chart {
         let closed = keys.windows(2).filter_map(|pair| {
             let sent = |step: usize| self.arrows.partition_point(|arrow| arrow.sent < step);
             let routine = self.arrows.get(sent(pair[0] + 1)..sent(pair[1]))?;
+            let routine: Vec<&Arrow> = routine.iter().filter(|arrow| !arrow.is_piped).collect();
             let ticks = self.ticks[pair[0]]..self.ticks[pair[1]] + 1;
             let first = routine.first().filter(|_| routine.len() >= MIN_FOLDED_MESSAGES)?;
             Some(Fold { steps: pair[0]..pair[1], ticks, word: word(first) })

@@ -1,10 +1,10 @@
 //! Divides a picture into the heads' gutter, the lanes and the rows of the margins.
 
+use super::chart::Chart;
 use super::words::{Block, Words};
 use crate::drawing::area::Area;
-use crate::drawing::points::Point;
-use super::chart::Chart;
 use crate::drawing::entry::FULL_SIZE;
+use crate::drawing::points::Point;
 use std::ops::{Index, IndexMut, Range};
 
 /// A wider picture has room for the servers' roles beside their heads.
@@ -22,6 +22,9 @@ const LOG_MARGIN: f64 = 16.0;
 const UPRIGHT_GUTTER: f64 = 42.0;
 const UPRIGHT_LOG_LENGTH: f64 = 62.0;
 const MIN_UPRIGHT_LOG_HEIGHT: f64 = 380.0;
+const ZNODE_ROW_HEIGHT: f64 = 22.0;
+/// Znodes get rows while each lane keeps this much of the height.
+const MIN_HEIGHT_PER_LANE: f64 = 36.0;
 /// The phases get their row if each lane keeps this much of the height.
 const MIN_HEIGHT_PER_LANE_WITH_PHASES: f64 = 56.0;
 /// The page's time and speed take this much room after the track.
@@ -119,6 +122,7 @@ pub struct Frame {
     /// The middle of the axis's numbers, if there are any.
     pub(super) axis: Option<f64>,
     pub(super) phase_row: Option<Row>,
+    pub(super) znode_rows: Vec<Row>,
     /// The place of the heads' centres within the gutter.
     pub(super) head: f64,
     /// The stretch of the gutter that shows the servers' logs.
@@ -139,9 +143,18 @@ impl Frame {
     pub fn level(width: f64, height: f64, chart: &Chart) -> Self {
         let has_phases =
             chart.protocol.keeps_log() && height >= MIN_HEIGHT_PER_LANE_WITH_PHASES * chart.lanes.len() as f64;
-        let top = if has_phases { ROW_HEIGHT + 2.0 } else { 0.0 };
+        let phases = if has_phases { ROW_HEIGHT + 2.0 } else { 0.0 };
+        let spare = height - phases - MIN_HEIGHT_PER_LANE * chart.lanes.len() as f64;
+        let znodes =
+            chart.znode_rows.len().min((spare / ZNODE_ROW_HEIGHT) as usize) * usize::from(width >= LOG_GUTTERS[1].0);
+        let top = phases + ZNODE_ROW_HEIGHT * znodes as f64;
         let mut frame = Self::level_below(top, width, height - top, chart);
-        frame.phase_row = has_phases.then_some(Row { middle: top - ROW_HEIGHT / 2.0, size: ROW_HEIGHT });
+        frame.phase_row = has_phases.then_some(Row { middle: phases - ROW_HEIGHT / 2.0, size: ROW_HEIGHT });
+        let row = |index: usize| Row {
+            middle: phases + 2.0 + ZNODE_ROW_HEIGHT * (index as f64 + 0.5),
+            size: ZNODE_ROW_HEIGHT,
+        };
+        frame.znode_rows = (0..znodes).map(row).collect();
         let gutter = LOG_GUTTERS.into_iter().find(|(least, _)| width >= *least).filter(|_| shows_logs(chart));
         if let Some((_, gutter)) = gutter {
             frame.gutter = gutter;
@@ -174,6 +187,8 @@ impl Frame {
             90.0.. if chart.protocol.keeps_log() => 30.0,
             56.0.. if chart.protocol.keeps_log() => 26.0,
             70.0.. => 26.0,
+            // A name needs the room between two ribbons.
+            ..44.0 if chart.protocol.keeps_log() => 18.0,
             40.0.. => 22.0,
             _ => 18.0,
         };
@@ -204,6 +219,7 @@ impl Frame {
             lanes: middles,
             axis: (axis > 0.0).then_some(breadth - axis / 2.0 - 1.0),
             phase_row: None,
+            znode_rows: Vec::new(),
             head: if width >= WIDE { 36.0 } else { 22.0 },
             logs: None,
         }
@@ -232,6 +248,7 @@ impl Frame {
             lanes: middles,
             axis: None,
             phase_row: None,
+            znode_rows: Vec::new(),
             head: 22.0,
             logs,
         }
@@ -244,6 +261,10 @@ impl Frame {
 
     pub fn has_wide_gutter(&self) -> bool {
         self.gutter >= WIDE_GUTTER
+    }
+
+    pub fn shows_logs(&self) -> bool {
+        self.logs.is_some()
     }
 
     /// Returns the number of whole entries that each log has room for beside its head.

@@ -1,7 +1,7 @@
 //! Paints what stays in place while time scrolls: each lane's head, and each server's log beside it.
 
 use super::layout::Layout;
-use super::paint::CROWN;
+use super::paint::{CROWN, line};
 use super::ribbons::head_of;
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Paint};
@@ -32,6 +32,7 @@ impl Layout {
         if let Some(room) = self.frame.logs.clone() {
             figure = self.logs(cluster, step, room);
             self.paint_key(&mut figure, cluster.tick);
+            self.paint_paths(&mut figure);
         }
         for (id, lane) in self.chart.lanes.iter().zip(&self.frame.lanes) {
             if let Some(node) = cluster.nodes.iter().find(|node| node.id == *id) {
@@ -98,7 +99,10 @@ impl Layout {
         let verb = format!("{} ", LogPanelWords::of(self.chart.lang).waits_for);
         let name = abridged(request.as_str(), |form| text_width(&verb, 12.0) + 1.1 * text_width(form, 12.0) <= room)?;
         let text = StageText::new(start, format!("{verb}{name}"), 12.0, Emphasis::Dim);
-        Some(StageText { bold_from: Some(verb.len()), ..text.naming(Some(DrawnValue::new(request, &self.chart.colors))) })
+        Some(StageText {
+            bold_from: Some(verb.len()),
+            ..text.naming(Some(DrawnValue::new(request, &self.chart.colors)))
+        })
     }
 
     fn logs(&self, cluster: &Cluster, step: Option<&Step>, room: Range<f64>) -> Figure {
@@ -133,23 +137,34 @@ impl Layout {
         let Self { chart, frame, .. } = self;
         let words = LogPanelWords::of(chart.lang);
         let bottom = frame.lanes[0] - if chart.lanes[0].is_client() { 0.75 * self.head_radius() + 2.0 } else { 35.0 };
-        let count = if frame.is_vertical { 0.0 } else { ((bottom - SWITCH_HEIGHT) / KEY_LINE_HEIGHT).floor() };
-        let line = |number: f64| Point::new(14.0, SWITCH_HEIGHT + KEY_LINE_HEIGHT * (number + 0.5));
+        let top = frame.znode_rows.last().map_or(0.0, |row| row.middle + row.size / 2.0).max(SWITCH_HEIGHT);
+        let count = if frame.is_vertical { 0.0 } else { ((bottom - top) / KEY_LINE_HEIGHT).floor() };
+        let row = |number: f64| Point::new(14.0, top + KEY_LINE_HEIGHT * (number + 0.5));
         let text = |at, text: &str| StageText::new(at, text.to_owned(), MIN_FONT_SIZE, Emphasis::Dim).left_aligned();
         if count >= 1.0 {
             let title = fill(words.title, &[("tick", &tick)]);
-            figure.texts.push(StageText::new(line(0.0), title, 12.0, Emphasis::Strong).left_aligned());
+            figure.texts.push(StageText::new(row(0.0), title, 12.0, Emphasis::Strong).left_aligned());
         }
         if count >= 2.0 {
-            figure.texts.push(text(line(1.0), legend(chart.protocol, chart.lang)));
+            figure.texts.push(text(row(1.0), legend(chart.protocol, chart.lang)));
         }
         if count >= 3.0 {
-            let mut at = line(2.0);
+            let mut at = row(2.0);
             for (state, name) in [(EntryState::Stored, words.stored), (EntryState::Applied, words.applied)] {
                 DrawnEntry::bare(state, "").draw(figure, Area::new(Point::new(at.x + 8.0, at.y), 8.0, 6.5));
                 figure.texts.push(text(Point::new(at.x + 20.0, at.y), name));
                 at.x += 30.0 + text_width(name, MIN_FONT_SIZE);
             }
         }
+    }
+
+    /// Marks the moment whose logs the gutter shows, after `position` events.
+    pub fn moment_line(&self, position: usize) -> Figure {
+        let place = self.scale.steps[self.step_at(position)];
+        let frame = &self.frame;
+        let ends = [frame.lanes_start() - 10.0, frame.breadth].map(|across| frame.point(place, across));
+        let mut figure = Figure::default();
+        figure.add(Brush::line(Paint::Dim, 1.0).dashed("2 4").named("flow-moment"), line(ends[0], ends[1]));
+        figure
     }
 }

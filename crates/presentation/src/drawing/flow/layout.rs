@@ -6,15 +6,16 @@ use super::frame::Frame;
 use super::marks::Look;
 use super::phases::{Phase, folded_length};
 use super::ribbons::{Inset, InsetKind};
-use crate::drawing::entry::{DrawnEntry, FULL_SIZE, SMALL_SIZE};
-use paxos_session::why::Chain;
 use super::scale::{Need, SCROLLING_DENSITY, Scale, Warp};
 use super::tags::{Tag, margin_needs, place_tags};
 use super::words::{Block, Words};
 use crate::drawing::area::Area;
+use crate::drawing::entry::{DrawnEntry, FULL_SIZE, SMALL_SIZE};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::{Point, Segment};
+use crate::i18n::logs::PeerWords;
 use paxos_engine::sim::LossCause;
+use paxos_session::why::Chain;
 use std::ops::Range;
 
 /// The room between two things on a ribbon, and after the last one of a span.
@@ -23,7 +24,7 @@ const CROWN_WIDTH: f64 = 18.0;
 /// An inset that would lie farther than this behind its event is left out.
 const MAX_DRIFT: f64 = 230.0;
 /// The most room for the command of an entry on a ribbon.
-const MAX_COMMAND_WIDTH: f64 = 80.0;
+const MAX_COMMAND_WIDTH: f64 = 52.0;
 const MAX_SHORTENING: f64 = 5.0;
 pub(super) const CROSS_RADIUS: f64 = 9.0;
 
@@ -105,13 +106,19 @@ impl Layout {
         Self::with_scale(chart, frame, length, detail, scale)
     }
 
-    /// Folds phases if the run would not fit otherwise, except those that begin at the ticks in `open`.
-    pub fn with_folded_phases(chart: Chart, frame: Frame, open: &[u64]) -> Self {
+    /// Folds phases if the run would not fit otherwise, except those that begin at the ticks in `open`. If that is not
+    /// enough, the writes to a tree fold too.
+    pub fn with_folded_phases(mut chart: Chart, frame: Frame, open: &[u64]) -> Self {
         let fits = |chart: &Chart| {
             let room = frame.length - frame.gutter - frame.tail;
             Warp::new(chart, needs(chart, &frame, Detail::Everything)).density_for(room).is_some()
         };
-        let chart = if chart.phases.is_empty() || fits(&chart) { chart } else { chart.with_folded_phases(open) };
+        if !chart.phases.is_empty() && !fits(&chart) {
+            chart = chart.with_folded_phases(open);
+            if chart.protocol.keeps_tree() && !fits(&chart) {
+                chart = chart.with_folded_writes();
+            }
+        }
         Self::new(chart, frame)
     }
 
@@ -124,11 +131,15 @@ impl Layout {
     /// Lays out another chart on this layout's scale. Its phases fold as they do here.
     pub fn frozen(&self, mut chart: Chart) -> Self {
         let folded = self.chart.phases.iter().filter(|phase| phase.hidden.is_some());
-        let folded: Vec<u64> = folded.map(|phase| self.chart.ticks[phase.steps.start]).collect();
+        let ticks = |phase: &Phase| self.chart.ticks[phase.steps.start]..self.chart.ticks[phase.steps.end];
+        let folded: Vec<Range<u64>> = folded.map(ticks).collect();
         if !folded.is_empty() {
             let starts = chart.phases.iter().map(|phase| chart.ticks[phase.steps.start]);
-            let open: Vec<u64> = starts.filter(|tick| !folded.contains(tick)).collect();
+            let open: Vec<u64> = starts.filter(|tick| !folded.iter().any(|ticks| ticks.contains(tick))).collect();
             chart = chart.with_folded_phases(&open);
+        }
+        if self.chart.has_folded_writes {
+            chart = chart.with_folded_writes();
         }
         let scale = self.scale.clone().for_ticks(&chart.ticks);
         Self::with_scale(chart, self.frame.clone(), self.length, self.detail, scale)
@@ -219,6 +230,10 @@ impl Layout {
             if let Fate::Lost { cause: LossCause::LinkCut, step, .. } = arrow.fate
                 && let Some(stop) = self.stop_at_wall(arrow, line, step)
             {
+                ways.push(Way { line, stop: Some(stop) });
+                continue;
+            }
+            if let Some(stop) = self.stop_at_pipe(arrow, line) {
                 ways.push(Way { line, stop: Some(stop) });
                 continue;
             }
@@ -317,7 +332,10 @@ impl Layout {
             .flatten()
             .filter(|item| !item.is_centred())
             .map(|it| (it.area, format!("{:?}", it.block)));
-        items.chain(self.tags.iter().map(|tag| (tag.area, format!("{:?}", tag.block)))).collect()
+        let pipes = self.chart.pipes.iter().flat_map(|pipe| self.pipe_words(pipe)).map(|(area, text, _)| (area, text));
+        let folds = self.chart.phases.iter().filter_map(|phase| Some((self.folded_area(phase)?, format!("{phase:?}"))));
+        let tags = self.tags.iter().map(|tag| (tag.area, format!("{:?}", tag.block)));
+        items.chain(tags).chain(pipes).chain(folds).collect()
     }
 }
 
@@ -327,7 +345,14 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
     let breadth = frame.thickness - 4.0;
     let item = |kind, step, words: &Words, padding: f64| {
         let words = match kind {
-            ItemKind::Words(Look::Plain | Look::Voted | Look::Knows | Look::Candidate | Look::Session) if detail == Detail::Brief => words.brief(),
+            ItemKind::Words(Look::Plain | Look::Voted | Look::Knows | Look::Candidate | Look::Session)
+                if detail == Detail::Brief =>
+            {
+                words.brief()
+            }
+            ItemKind::Words(Look::Expired) if frame.is_vertical => {
+                Words::new(PeerWords::of(chart.lang).expired_briefly, "")
+            }
             ItemKind::Words(_) if frame.is_vertical => words.narrowed(frame.font, breadth),
             _ => words.clone(),
         };
@@ -338,7 +363,11 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
     let of_inset = |inset: &Inset| {
         let item = item(ItemKind::Inset(inset.kind), inset.step, &inset.words, 10.0);
         let Some(entry) = &inset.entry else { return item };
-        Item { length: entry_length(entry, frame, detail), entry: Some(entry.clone()), ..item }
+        let mut entry = entry.clone();
+        if detail == Detail::Brief && !frame.is_vertical {
+            entry.command.clear();
+        }
+        Item { length: entry_length(&entry, frame), entry: Some(entry), ..item }
     };
     let nothing = Words::default();
     let grips = chart.pins.iter().enumerate().filter(|(_, pin)| pin.is_grip && pin.lane == Some(lane));
@@ -354,13 +383,12 @@ fn lane_items(chart: &Chart, frame: &Frame, lane: usize, detail: Detail) -> Vec<
     items
 }
 
-fn entry_length(entry: &DrawnEntry, frame: &Frame, detail: Detail) -> f64 {
-    match (frame.is_vertical, detail) {
-        (true, _) if entry.command.is_empty() => SMALL_SIZE.y,
-        (true, _) => FULL_SIZE.y - 4.0,
-        (false, Detail::Brief) => entry.small_width(),
-        (false, _) if entry.command.is_empty() => entry.small_width(),
-        (false, _) => entry.width(frame.thickness, MAX_COMMAND_WIDTH),
+fn entry_length(entry: &DrawnEntry, frame: &Frame) -> f64 {
+    match (frame.is_vertical, entry.command.is_empty()) {
+        (true, true) => SMALL_SIZE.y,
+        (true, false) => FULL_SIZE.y - 4.0,
+        (false, true) => entry.small_width(),
+        (false, false) => entry.width(frame.thickness, MAX_COMMAND_WIDTH),
     }
 }
 

@@ -19,6 +19,8 @@ mod chart;
 mod frame;
 mod gutter;
 mod layout;
+#[cfg(test)]
+mod log_tests;
 pub mod marks;
 mod names;
 mod overlay;
@@ -27,12 +29,14 @@ mod phases;
 mod pipes;
 mod ribbons;
 mod scale;
+mod standstill;
 mod tags;
 mod targets;
 #[cfg(test)]
 mod tests;
 mod walls;
 mod words;
+mod znodes;
 
 pub use arrows::{Arrow, Fate, Weight};
 pub use chart::{Chart, ChartOptions, MAX_CHARTED_EVENTS, Pin, StoryLabel, events_around};

@@ -41,27 +41,48 @@ fn name_of(arrow: &Arrow, frame: &Frame) -> (Block, Point) {
     (block, size)
 }
 
-/// Returns the fans that get a name. A node that only repeats its vote gets none.
+/// Returns the fans that get a name. A node that repeats its vote gets none, nor one that repeats a bare word.
 fn named_fans(chart: &Chart) -> Vec<(usize, &Arrow)> {
-    let mut last: Vec<Option<&Arrow>> = vec![None; chart.lanes.len()];
+    let mut earlier: Vec<Vec<&Arrow>> = vec![Vec::new(); chart.lanes.len()];
     let mut named = Vec::new();
     for (index, arrow) in fans(chart) {
-        let is_same = |other: &Arrow| other.words == arrow.words && other.chip == arrow.chip;
-        let is_repeat = last[arrow.from].replace(arrow).is_some_and(is_same);
-        if !is_repeat || arrow.name.label.kind != Kind::Notification {
+        let is_bare = arrow.chip.is_none() && arrow.words.value.is_none();
+        let memory = if is_bare { 3 } else { usize::from(arrow.name.label.kind == Kind::Notification) };
+        let mut recent = earlier[arrow.from].iter().rev().take(memory);
+        if !recent.any(|other| other.words == arrow.words && other.chip == arrow.chip) {
             named.push((index, arrow));
         }
+        earlier[arrow.from].push(arrow);
     }
     named
 }
 
-/// Returns the room that the names need to lie side by side, each between its sender and the next lane.
+/// Returns the indices of a fan's first arrows.
+fn fan_of(chart: &Chart, first: usize) -> Vec<usize> {
+    let arrow = &chart.arrows[first];
+    let same_step = (first..chart.arrows.len()).take_while(|index| chart.arrows[*index].sent == arrow.sent);
+    same_step.filter(|index| chart.arrows[*index].words == arrow.words).take(MAX_TRIED_ARROWS).collect()
+}
+
+/// Returns the gaps that an arrow crosses, each as the lane before it. A fan is best named next to its sender, and a
+/// single arrow next to its receiver.
+fn gaps_of(arrow: &Arrow, is_single: bool) -> Vec<usize> {
+    let mut gaps: Vec<usize> = (arrow.from.min(arrow.to)..arrow.from.max(arrow.to)).collect();
+    if (arrow.to > arrow.from) == (is_single && !arrow.name.from.is_client()) {
+        gaps.reverse();
+    }
+    gaps
+}
+
+/// Returns the room that the names need to lie side by side.
 pub(super) fn name_needs(chart: &Chart, frame: &Frame) -> Vec<Need> {
     let share = if !frame.is_vertical && frame.gap() >= TWO_NAMES { 0.6 } else { 1.0 };
     let mut gaps: Vec<Vec<Claim>> = chart.lanes.iter().map(|_| Vec::new()).collect();
-    for (_, arrow) in named_fans(chart) {
+    for (index, arrow) in named_fans(chart) {
         let length = share * frame.split(name_of(arrow, frame).1).0 - 8.0;
-        gaps[if arrow.to < arrow.from { arrow.from - 1 } else { arrow.from }].push(Claim { step: arrow.sent, length });
+        if let Some(gap) = gaps_of(arrow, fan_of(chart, index).len() == 1).first() {
+            gaps[*gap].push(Claim { step: arrow.sent, length });
+        }
     }
     gaps.into_iter().flat_map(row_needs).collect()
 }
@@ -134,14 +155,13 @@ impl<'a> Namer<'a> {
         if block.is_empty() {
             return;
         }
-        let is_sibling = |index: &usize| chart.arrows[*index].words == arrow.words;
-        let same_step = (first..chart.arrows.len()).take_while(|index| chart.arrows[*index].sent == arrow.sent);
-        let mut fan: Vec<usize> = same_step.filter(is_sibling).take(MAX_TRIED_ARROWS).collect();
+        let mut fan = fan_of(chart, first);
         fan.sort_by_key(|index| chart.arrows[*index].arrival_step().is_none());
         let around: Vec<_> = fan.iter().map(|index| (*index, self.around(*index, size))).collect();
         for cover in [Cover::Nothing, Cover::Arrows, Cover::Lines] {
             for (index, near) in &around {
-                if let Some(area) = self.spots_between_lanes(*index, size).find(|area| self.is_free(area, near, cover)) {
+                let mut spots = self.spots_between_lanes(*index, size, fan.len() == 1);
+                if let Some(area) = spots.find(|area| self.is_free(area, near, cover)) {
                     let value = arrow.words.value.clone();
                     return self.tags.push(Tag { kind: TagKind::Name(*index), step: arrow.sent, area, block, value });
                 }
@@ -149,8 +169,8 @@ impl<'a> Namer<'a> {
         }
     }
 
-    /// Returns boxes that touch an arrow, those next to its sender and centred on it first.
-    fn spots_between_lanes(&self, index: usize, size: Point) -> impl Iterator<Item = Area> {
+    /// Returns boxes that touch an arrow, those that are centred on it first.
+    fn spots_between_lanes(&self, index: usize, size: Point, is_single: bool) -> impl Iterator<Item = Area> + use<'a> {
         let layout = self.layout;
         let frame = &layout.frame;
         let arrow = &layout.chart.arrows[index];
@@ -158,10 +178,10 @@ impl<'a> Namer<'a> {
         let [from, to, end] = [way.line.start, way.line.end, layout.drawn_end(arrow, &way)].map(|at| frame.split(at).1);
         let (length, breadth) = frame.split(size);
         let mut middles = Vec::new();
-        for passed in 0..arrow.from.abs_diff(arrow.to).min(3) {
-            let [near, far] = [passed, passed + 1].map(|it| if arrow.to > arrow.from { arrow.from + it } else { arrow.from - it });
-            let [near, far] = [layout.edge(near, arrow.to), layout.edge(far, arrow.from)];
-            let slack = ((far - near).abs() - breadth - 3.0).max(0.0) * (far - near).signum();
+        for gap in gaps_of(arrow, is_single).into_iter().take(4) {
+            let near = layout.edge(gap, gap + 1);
+            let far = layout.edge(gap + 1, gap);
+            let slack = (far - near - breadth - 3.0).max(0.0);
             for share in [0.0, -0.25, 0.25, -0.5, 0.5] {
                 let across = (near + far) / 2.0 + share * slack;
                 if (across - from).abs() <= (end - from).abs() {
@@ -171,7 +191,8 @@ impl<'a> Namer<'a> {
         }
         let shifts = [0.0, 0.25, -0.25, 0.45, -0.45].map(|share| share * length);
         shifts.into_iter().flat_map(move |shift| {
-            let area = move |(along, across): (f64, f64)| frame.area(along + shift - length / 2.0, length, across, breadth);
+            let area =
+                move |(along, across): (f64, f64)| frame.area(along + shift - length / 2.0, length, across, breadth);
             middles.clone().into_iter().map(area)
         })
     }
@@ -227,7 +248,8 @@ impl<'a> Namer<'a> {
         let parts = (0..15).map(|n| 0.48 + 0.05 * f64::from((n + 1) / 2) * if n % 2 == 0 { -1.0 } else { 1.0 });
         let padding = if self.layout.frame.is_vertical && cover != Cover::Nothing { 4.0 } else { 7.0 };
         let clearance = padding + if cover == Cover::Nothing { 5.0 } else { 0.0 };
-        let mut areas = parts.map(|part| Area::new(own.at(part), block.width / 2.0 + padding, block.height / 2.0 + 3.5));
+        let mut areas =
+            parts.map(|part| Area::new(own.at(part), block.width / 2.0 + padding, block.height / 2.0 + 3.5));
         areas.find(|area| area.distance(own.end) > clearance && self.is_free(area, near, cover))
     }
 
@@ -289,6 +311,9 @@ impl Layout {
         let (start, end) = self.frame.extent(area);
         let items = &self.items[lane];
         let first = items.partition_point(|item| self.frame.extent(&item.area).1 < start);
-        items[first..].iter().take_while(|item| self.frame.extent(&item.area).0 <= end).any(|item| item.area.meets(area))
+        items[first..]
+            .iter()
+            .take_while(|item| self.frame.extent(&item.area).0 <= end)
+            .any(|item| item.area.meets(area))
     }
 }

@@ -5,8 +5,8 @@ use super::arrows::{Arrow, Fate, Weight};
 use super::chart::{OutcomeMark, Pin};
 use super::layout::{CROSS_RADIUS, ItemKind, Layout, Way};
 use super::names::CHIP_HEIGHT;
-use super::phases::BAND;
 use super::paint::{Depth, Sheet, arrowhead, line};
+use super::phases::BAND;
 use super::tags::{SIGN_LENGTH, Tag, TagKind};
 use super::targets::Target;
 use crate::drawing::area::Area;
@@ -15,7 +15,7 @@ use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
 use std::ops::Range;
 
-const DIAMOND: &str = "m0-7l7 7-7 7-7-7Z";
+pub(super) const DIAMOND: &str = "m0-7l7 7-7 7-7-7Z";
 const RAISED: Brush = Brush::shape(Paint::Memory, Paint::Edge, 1.0);
 /// A command that cannot be dragged.
 const FLAT: Brush = Brush::shape(Paint::Panel, Paint::Edge, 1.0);

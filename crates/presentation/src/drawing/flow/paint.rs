@@ -7,11 +7,11 @@ use super::ribbons::{InsetKind, Span};
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::path;
+use crate::drawing::entry::DrawnEntry;
 use crate::drawing::hues::DrawnValue;
+use crate::drawing::palette::client_color_index;
 use crate::drawing::points::{Point, Segment};
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
-use crate::drawing::entry::DrawnEntry;
-use crate::drawing::palette::client_color_index;
 use paxos_engine::node::NodeId;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -84,7 +84,7 @@ impl Sheet {
     }
 }
 
-fn client_paint(client: NodeId) -> Paint {
+pub(super) fn client_paint(client: NodeId) -> Paint {
     Paint::Owner(client_color_index(client))
 }
 
@@ -148,13 +148,19 @@ impl Layout {
             let covered = self.items[lane].iter().map(|item| frame.extent(&item.area)).rfind(|it| it.0 < words_end);
             let length = covered.map_or(words_end, |(_, end)| words_end.max(end + 1.0)) - edge;
             if ribbon.spans.get(next).is_none_or(|next| edge + length < self.scale.steps[next.step]) {
-                let area = frame.area(start, length, frame.lanes[lane], frame.thickness - 1.0);
+                // A session is only an outline, which must stay whole.
+                let is_outline = matches!(span.look, Look::Session | Look::Expired);
+                let area =
+                    frame.area(start, length, frame.lanes[lane], frame.thickness - if is_outline { 4.0 } else { 1.0 });
                 painter.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &area.rounded_path(4.0));
-                painter.span(lane, span, area);
+                if !is_outline {
+                    painter.span(lane, span, area);
+                }
                 let area = frame.area(start, words_end - edge, frame.lanes[lane], frame.thickness - 1.0);
                 painter.item(&Item { area, ..item.clone() }, span.look);
             }
         }
+        self.paint_scrolled_phase(start, edge, &mut painter.sheet);
         painter.sheet.figure()
     }
 }
@@ -291,6 +297,14 @@ impl<'a> Painter<'a> {
         self.items(lane, |item| item.step == step);
     }
 
+    /// Paints the part of a ribbon in which a step lies.
+    pub fn current_span(&mut self, lane: usize, step: usize) {
+        let spans = &self.layout.chart.ribbons.lanes[lane].spans;
+        if let Some(span) = spans.iter().rfind(|span| span.step <= step) {
+            self.change(lane, span.step);
+        }
+    }
+
     fn span_at(&mut self, lane: usize, index: usize) {
         let Layout { chart, frame, scale, .. } = self.layout;
         let spans = &chart.ribbons.lanes[lane].spans;
@@ -304,7 +318,11 @@ impl<'a> Painter<'a> {
         let middle = frame.lanes[lane];
         let bed = frame.area(from, to - from, middle, frame.thickness + 2.0);
         self.sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
-        self.span(lane, &spans[index], frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0));
+        self.span(
+            lane,
+            &spans[index],
+            frame.area(from + 0.5, (to - from - 2.5).max(0.5), middle, frame.thickness - 1.0),
+        );
     }
 
     fn items(&mut self, lane: usize, is_wanted: impl Fn(&Item) -> bool) {

@@ -14,7 +14,7 @@ use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, StageText, sign};
 use crate::i18n::fill::fill;
 use crate::i18n::logs::PhaseWords;
-use paxos_engine::node::NodeId;
+use paxos_engine::node::{Kind, NodeId};
 use paxos_protocols::with_protocol;
 use std::ops::Range;
 
@@ -26,6 +26,8 @@ const GAP: f64 = 4.0;
 /// A phase with fewer messages gains nothing by folding.
 const MIN_FOLDED_MESSAGES: usize = 3;
 const FONT: f64 = 12.0;
+/// The longest name fits in this width.
+const SCROLLED_NAME_WIDTH: f64 = 116.0;
 pub(super) const BAND: Brush = Brush::solid(Paint::Edge).faint(Opacity::percent(14));
 
 /// How far a server has come towards leading. The cluster is as far as its furthest server.
@@ -51,6 +53,8 @@ impl PhaseKind {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Phase {
     pub kind: PhaseKind,
+    /// The last of the phases that are folded together with this one.
+    pub last_kind: PhaseKind,
     pub steps: Range<usize>,
     /// The server that takes the cluster on to a later phase.
     pub winner: Option<NodeId>,
@@ -90,13 +94,19 @@ pub(super) fn phases(chart: &Chart) -> Vec<Phase> {
             starts.push((step, furthest, node.filter(|_| furthest > current)));
         }
     }
+    // A new cluster has lost no leader.
+    if let [_, (start, PhaseKind::Election, _), ..] = &mut starts[..]
+        && chart.events.start == 0
+    {
+        *start = 0;
+    }
     let mut all: Vec<Phase> = Vec::new();
     for (index, (start, kind, _)) in starts.iter().enumerate() {
         let next = starts.get(index + 1);
         let steps = *start..next.map_or(chart.last_step(), |(end, ..)| *end);
         let winner = next.filter(|(_, next, _)| next > kind).and_then(|(.., node)| *node);
         if !steps.is_empty() {
-            all.push(Phase { kind: *kind, steps, winner, hidden: None });
+            all.push(Phase { kind: *kind, last_kind: *kind, steps, winner, hidden: None });
         }
     }
     all
@@ -105,18 +115,47 @@ pub(super) fn phases(chart: &Chart) -> Vec<Phase> {
 impl Chart {
     /// Returns the first tick of the phase that the run is in after `position` events.
     pub fn phase_at(&self, position: usize) -> Option<u64> {
-        let step = position.checked_sub(self.events.start)?;
+        let step = position.checked_sub(self.events.start).filter(|step| *step > 0)?;
         self.phases.iter().find(|phase| phase.steps.contains(&step)).map(|phase| self.ticks[phase.steps.start])
     }
 
     /// Folds each phase that only leads to the next one, unless it begins at one of the ticks in `open`.
     pub(super) fn with_folded_phases(mut self, open: &[u64]) -> Self {
-        for index in 0..self.phases.len() {
-            let phase = &self.phases[index];
-            if self.can_fold(phase) && !open.contains(&self.ticks[phase.steps.start]) {
-                self.fold_phase(index);
+        let mut phases: Vec<Phase> = Vec::new();
+        for mut phase in std::mem::take(&mut self.phases) {
+            phase.hidden = (self.can_fold(&phase) && !open.contains(&self.ticks[phase.steps.start])).then_some(0);
+            match phases.last_mut().filter(|last| last.hidden.is_some() && phase.hidden.is_some()) {
+                Some(last) => {
+                    last.steps.end = phase.steps.end;
+                    last.last_kind = phase.kind;
+                }
+                None => phases.push(phase),
             }
         }
+        for phase in phases.iter_mut().filter(|phase| phase.hidden.is_some()) {
+            phase.hidden = Some(self.hide(phase.steps.clone()));
+        }
+        self.phases = phases;
+        self.with_new_keys()
+    }
+
+    /// Leaves only hairlines of the messages with which the servers agree on a write, unless one is lost or edited.
+    pub(super) fn with_folded_writes(mut self) -> Self {
+        for arrow in &mut self.arrows {
+            let is_internal = !arrow.name.from.is_client() && !arrow.name.to.is_client();
+            let is_of_write = matches!(
+                arrow.name.label.kind,
+                Kind::Request | Kind::Proposal | Kind::Ack | Kind::Commit | Kind::Inform | Kind::Revalidate
+            );
+            if is_internal && is_of_write && arrow.arrival_step().is_some() && arrow.line.is_none() {
+                arrow.weight = Weight::Routine;
+            }
+        }
+        self.has_folded_writes = true;
+        self.with_new_keys()
+    }
+
+    fn with_new_keys(mut self) -> Self {
         self.is_key.fill(false);
         self.mark_key_steps();
         self.folds.retain(|fold| self.is_key[fold.steps.start] && self.is_key[fold.steps.end]);
@@ -136,9 +175,8 @@ impl Chart {
             && !insets.any(|inset| steps.contains(&inset.step))
     }
 
-    /// Each ribbon stops at the fold, and says after it how its server stands.
-    fn fold_phase(&mut self, index: usize) {
-        let steps = self.phases[index].steps.clone();
+    /// Each ribbon stops at the fold, and says after it how its server stands. Returns the number of hidden messages.
+    fn hide(&mut self, steps: Range<usize>) -> usize {
         let mut hidden = 0;
         for arrow in self.arrows.iter_mut().filter(|arrow| steps.contains(&arrow.sent)) {
             arrow.has_flag = false;
@@ -148,7 +186,6 @@ impl Chart {
                 hidden += 1;
             }
         }
-        self.phases[index].hidden = Some(hidden);
         self.folds.retain(|fold| fold.steps.end <= steps.start || fold.steps.start >= steps.end);
         for ribbon in &mut self.ribbons.lanes {
             let first = ribbon.spans.partition_point(|span| span.step < steps.start);
@@ -157,6 +194,7 @@ impl Chart {
             let within = Span::bare(steps.start, Look::Blank, "");
             ribbon.spans.splice(first..end, [within].into_iter().chain(after));
         }
+        hidden
     }
 
     fn phase_name(&self, kind: PhaseKind) -> &'static str {
@@ -215,6 +253,18 @@ impl Layout {
         }
     }
 
+    /// Repeats at `start` the name of the phase that has scrolled beyond the place `edge`.
+    pub(super) fn paint_scrolled_phase(&self, start: f64, edge: f64, sheet: &mut Sheet) {
+        let phase = self.chart.phases.iter().rfind(|phase| self.scale.steps[phase.steps.start] < edge);
+        let Some((phase, row)) = phase.filter(|phase| phase.hidden.is_none()).zip(self.frame.phase_row) else { return };
+        let length = (self.scale.steps[phase.steps.end] - GAP - edge).min(SCROLLED_NAME_WIDTH);
+        if length > 0.0 {
+            let bed = self.frame.area(start, length, row.middle, row.size);
+            sheet.add(Depth::Beds, Brush::solid(Paint::Panel), None, &bed.rounded_path(0.0));
+            self.paint_heading(phase, start..start + length, sheet);
+        }
+    }
+
     /// If time runs down, a line separates the phases, and the margin names them.
     fn paint_heading(&self, phase: &Phase, places: Range<f64>, sheet: &mut Sheet) {
         let frame = &self.frame;
@@ -229,7 +279,8 @@ impl Layout {
         let length = places.end - places.start;
         let band = frame.area(places.start, length, row.middle, row.size - 4.0);
         sheet.add(Depth::Labels, BAND.named("flow-phase"), None, &band.rounded_path(6.0));
-        if let Some(name) = self.chart.phase_name_within(phase.kind, FONT, length - 10.0) {
+        let several = (phase.last_kind != phase.kind).then(|| PhaseWords::of(self.chart.lang).new_leader);
+        if let Some(name) = several.or_else(|| self.chart.phase_name_within(phase.kind, FONT, length - 10.0)) {
             let at = Point::new(places.start + 7.0, row.middle);
             sheet.texts.push(StageText::new(at, name.to_owned(), FONT, Emphasis::Strong).left_aligned());
         }
@@ -245,13 +296,19 @@ impl Layout {
         let result = self.chart.phase_result(phase);
         let count = fill(PhaseWords::of(self.chart.lang).messages, &[("count", &count)]);
         let mut blocks: Vec<(Block, Option<Paint>)> = Vec::new();
-        if frame.phase_row.is_none() {
-            let name = self.chart.phase_name_within(phase.kind, FONT, width).unwrap_or_default();
-            blocks.push((Words::new("", name).line(FONT), None));
+        let kinds = [PhaseKind::Election, PhaseKind::Discovery, PhaseKind::Synchronization];
+        let kinds = kinds.into_iter().filter(|kind| (phase.kind..=phase.last_kind).contains(kind));
+        let names: Vec<&str> = kinds.filter_map(|kind| self.chart.phase_name_within(kind, FONT, width)).collect();
+        if frame.is_vertical {
+            blocks.push((Words::new("", names.join(" · ")).line(FONT), None));
+        } else if frame.phase_row.is_none() || names.len() > 1 {
+            blocks.extend(names.iter().map(|name| (Words::new("", name).line(FONT), None)));
         }
         blocks.push((Words::new(result, "").stacked(FONT, width), None));
         blocks.push((Words::new(count, "").line(11.0), Some(Paint::Dim)));
-        let mut top = area.middle.y - blocks.iter().map(|(block, _)| block.height + 2.0).sum::<f64>() / 2.0;
+        let height = |blocks: &[(Block, _)]| blocks.iter().map(|(block, _)| block.height + 2.0).sum::<f64>();
+        while height(&blocks) > 2.0 * area.half_height && blocks.pop().is_some() {}
+        let mut top = area.middle.y - height(&blocks) / 2.0;
         for (block, paint) in blocks {
             let place = Area { middle: Point::new(area.middle.x, top + block.height / 2.0 + 1.0), ..area };
             sheet.texts.extend(block.texts(place, None, None).map(|text| StageText { paint, ..text }));

@@ -3,10 +3,11 @@
 use super::chart::Chart;
 use super::chart::is_refused_request;
 use super::marks::labels::Tone;
-use super::phases::PhaseKind;
-use crate::drawing::entry::{DrawnEntry, EntryState};
 use super::marks::{Look, Marks, Standing, reason_label, standing};
+use super::phases::PhaseKind;
 use super::words::Words;
+use super::znodes::Znode;
+use crate::drawing::entry::{DrawnEntry, EntryState};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::protocol::Faces;
@@ -82,17 +83,18 @@ pub(super) struct Watch {
 }
 
 #[derive(Clone, Default, PartialEq, Debug)]
-pub(crate) struct Ribbon {
-    pub(super) spans: Vec<Span>,
-    pub(super) insets: Vec<Inset>,
-    pub(super) watches: Vec<Watch>,
+pub(super) struct Ribbon {
+    pub spans: Vec<Span>,
+    pub insets: Vec<Inset>,
+    pub watches: Vec<Watch>,
     /// The steps for which a client waits, with its request.
-    pub(super) waits: Vec<(Range<usize>, DrawnValue)>,
+    pub waits: Vec<(Range<usize>, DrawnValue)>,
 }
 
 #[derive(Clone, Default, PartialEq, Debug)]
-pub(super) struct Ribbons {
-    pub lanes: Vec<Ribbon>,
+pub(crate) struct Ribbons {
+    pub(super) lanes: Vec<Ribbon>,
+    pub(super) znodes: Vec<Znode>,
     /// The steps at which a span begins, in order.
     changes: Vec<usize>,
 }
@@ -116,7 +118,7 @@ pub(super) fn head_of(chart: &Chart, node: &NodeView) -> Head {
 
 impl Ribbons {
     pub fn blank(lanes: usize) -> Self {
-        Self { lanes: vec![Ribbon::default(); lanes], changes: Vec::new() }
+        Self { lanes: vec![Ribbon::default(); lanes], znodes: Vec::new(), changes: Vec::new() }
     }
 
     /// `nodes` are those before the first event.
@@ -149,7 +151,7 @@ impl Ribbons {
             let Some((step, lane)) = chart.step_of(event).zip(chart.find_lane(client)) else { continue };
             ribbons.lanes[lane].end_waits(chart, step, history.last_told(client, event + 1).and_then(Option::as_ref));
         }
-        with_running!(chart.protocol, P => P::complete_ribbons(chart, history, nodes, events, &mut ribbons.lanes));
+        with_running!(chart.protocol, P => P::complete_ribbons(chart, history, nodes, events, &mut ribbons));
         ribbons
     }
 

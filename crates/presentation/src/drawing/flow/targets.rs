@@ -74,7 +74,11 @@ impl Layout {
                 Target::Line(self.chart.lanes[lane], self.tick_at(along)),
             )
         });
-        let all = boxed.chain(arrows).chain(ping).chain(lanes).filter(|(distance, target)| *distance < reach && is_wanted(target));
+        let all = boxed
+            .chain(arrows)
+            .chain(ping)
+            .chain(lanes)
+            .filter(|(distance, target)| *distance < reach && is_wanted(target));
         all.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, target)| target)
     }
 
@@ -101,9 +105,10 @@ impl Layout {
         let results = results.filter_map(|item| Some((Target::Outcome(chart.event_of(item.step)?), item.area)));
         let rewirings = chart.pins.iter().filter(|pin| pin.is_rewiring);
         let walls = rewirings.flat_map(|pin| self.wall_ends_at(pin.step).map(|area| (Target::Pin(pin.line), area)));
-        let phases = chart.phases.iter().filter_map(|phase| {
-            Some((Target::Phase(chart.ticks[phase.steps.start]), self.folded_area(phase)?))
-        });
+        let phases = chart
+            .phases
+            .iter()
+            .filter_map(|phase| Some((Target::Phase(chart.ticks[phase.steps.start]), self.folded_area(phase)?)));
         phases.chain(tags).chain(grips).chain(results).chain(walls)
     }
 
@@ -125,7 +130,9 @@ impl Layout {
             Target::Line(node, tick) => {
                 Some(self.frame.point(self.place_of(tick), self.frame.lanes[self.chart.lane_of(node)]))
             }
-            Target::Pin(_) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => self.area_of(target).map(|area| area.middle),
+            Target::Pin(_) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => {
+                self.area_of(target).map(|area| area.middle)
+            }
         }
     }
 

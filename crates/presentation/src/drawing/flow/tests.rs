@@ -3,39 +3,35 @@
 use super::marks::Look;
 use super::{Chart, ChartOptions, Fate, Frame, Layout, Target, Tense, Weight, events_around};
 use crate::course::lessons;
+use crate::drawing::samples::played;
 use crate::drawing::stage::head::Stance;
 use crate::i18n::Lang;
 use paxos_session::Session;
-use paxos_session::scenario::{gallery, parse};
+use paxos_session::scenario::gallery;
 use paxos_session::why::{Chains, Fact};
 
 /// The flow alone and in *Both*, in a lesson, and on a phone in a lesson and alone.
-const SIZES: [(f64, f64); 5] = [(1280.0, 560.0), (1280.0, 296.0), (760.0, 200.0), (360.0, 122.0), (360.0, 350.0)];
-
-fn played(text: &str) -> Session {
-    let mut session = Session::new(parse(text).expect("a scenario"));
-    session.play_to(session.outline().end);
-    session
-}
+pub(super) const SIZES: [(f64, f64); 5] =
+    [(1280.0, 560.0), (1280.0, 296.0), (760.0, 200.0), (360.0, 122.0), (360.0, 350.0)];
 
 fn all_runs() -> impl Iterator<Item = (&'static str, Session)> {
     let texts = gallery().iter().map(|it| (it.name, it.text)).chain(lessons().map(|it| (it.id, it.text)));
     texts.map(|(name, text)| (name, played(text)))
 }
 
-fn chart(session: &Session, lang: Lang) -> Chart {
+pub(super) fn chart(session: &Session, lang: Lang) -> Chart {
     let view = session.view();
     let mut options = ChartOptions::new(&view, events_around(0, view.event_count), lang);
     options.end_tick = if options.events.end == view.event_count { view.moment.tick } else { 0 };
     Chart::new(session.history(), &options)
 }
 
-fn layout(chart: &Chart, (width, height): (f64, f64)) -> Layout {
+pub(super) fn layout(chart: &Chart, (width, height): (f64, f64)) -> Layout {
     Layout::new(chart.clone(), Frame::new(width, height, chart))
 }
 
 #[track_caller]
-fn assert_tidy(layout: &Layout, name: &str) {
+pub(super) fn assert_tidy(layout: &Layout, name: &str) {
     let size = layout.size();
     let mut labels = layout.label_areas();
     labels.sort_by(|one, other| layout.frame.extent(&one.0).0.total_cmp(&layout.frame.extent(&other.0).0));

@@ -23,6 +23,12 @@ pub(super) struct Wall {
     lanes: RangeInclusive<usize>,
 }
 
+impl Wall {
+    pub fn encloses(&self, lane: usize, step: usize) -> bool {
+        self.lanes.contains(&lane) && self.steps.contains(&step)
+    }
+}
+
 pub(super) fn walls(chart: &Chart, history: RunHistory<'_>, events: &[Rc<EventView>]) -> Vec<Wall> {
     let open_end = chart.last_step() + 1;
     let mut cuts = if chart.events.start > 0 { history.cuts_at(chart.events.start) } else { Vec::new() };

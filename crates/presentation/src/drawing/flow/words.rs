@@ -58,7 +58,8 @@ impl Words {
 
     /// Leaves out the plain words, if the bold part says enough alone.
     pub(super) fn brief(&self) -> Self {
-        let is_telling = self.bold.contains(|letter: char| !letter.is_ascii_digit());
+        // Neither a term nor a server's name says what it stands for.
+        let is_telling = self.bold.trim_start_matches('n').contains(|letter: char| !letter.is_ascii_digit());
         Self { plain: if is_telling { String::new() } else { self.plain.clone() }, ..self.clone() }
     }
 }

@@ -12,14 +12,14 @@ mod tests;
 pub use overwrites::Overwrite;
 pub(super) use overwrites::overwrites;
 pub(super) use panel::Grid;
-pub use steps::{StepLogs, legend};
+pub use steps::{MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend};
 
 use super::entry::{DrawnEntry, EntryState};
-use super::stage::protocol::{EntryIds, entry_ids};
+use super::stage::protocol::{EntryIds, entry_id, entry_ids};
 use paxos_engine::node::Slot;
 use paxos_engine::specs::ProtocolName;
 use paxos_session::history::value_colors::ValueColors;
-use paxos_session::{CellView, LogView, NodeView, RunHistory, SlotView, View};
+use paxos_session::{CellView, EntryView, LogView, NodeView, RunHistory, SlotView, View};
 
 /// The nodes and their logs at one moment.
 #[derive(Clone, PartialEq, Debug)]
@@ -44,6 +44,26 @@ impl Cluster {
     }
 }
 
+/// Tells entries apart. A vote for the same command in a later ballot is still the same entry.
+fn identity(protocol: ProtocolName, cell: &CellView) -> Option<(Option<String>, &EntryView)> {
+    let (CellView::Vote { ballot, counter, entry, .. } | CellView::Late { ballot, counter, entry, .. }) = cell else {
+        return None;
+    };
+    Some((entry_id(protocol, *ballot, *counter), entry))
+}
+
+/// Returns the committed entry of a slot. Of several with its command, such as no-ops, it has the most copies.
+fn committed(slot: &SlotView, protocol: ProtocolName) -> Option<(Option<String>, &EntryView)> {
+    let rank = |cell: &&CellView| match cell {
+        CellView::Vote { applied, ballot, .. } | CellView::Late { applied, ballot, .. } => Some((*applied, *ballot)),
+        _ => None,
+    };
+    let has_command = |cell: &&CellView| identity(protocol, cell).is_some_and(|it| Some(it.1) == slot.chosen.as_ref());
+    let copies =
+        |cell: &&CellView| slot.servers.iter().filter(|it| identity(protocol, it) == identity(protocol, cell)).count();
+    identity(protocol, slot.servers.iter().filter(has_command).max_by_key(|cell| (copies(cell), rank(cell)))?)
+}
+
 /// One server's share of a slot.
 #[derive(Clone, PartialEq, Debug)]
 struct Place {
@@ -65,6 +85,7 @@ struct Column {
 
 impl Column {
     fn new(slot: Slot, view: &SlotView, protocol: ProtocolName, colors: &ValueColors) -> Self {
+        let committed = committed(view, protocol);
         let mut places = Vec::new();
         for cell in &view.servers {
             let drawn = DrawnEntry::of_cell(protocol, cell, colors);
@@ -73,10 +94,10 @@ impl Column {
                 CellView::Empty => {}
                 CellView::Snapshot => place.entry = Some(drawn),
                 CellView::Gone { .. } => place.struck = Some(drawn),
-                CellView::Vote { ballot, entry, .. } | CellView::Late { ballot, entry, .. } => {
+                CellView::Vote { ballot, .. } | CellView::Late { ballot, .. } => {
                     place.entry = Some(drawn);
                     place.round = ballot.round;
-                    place.conflicts = view.chosen.as_ref().is_some_and(|chosen| chosen != entry);
+                    place.conflicts = view.chosen.is_some() && identity(protocol, cell) != committed;
                 }
             }
             places.push(place);

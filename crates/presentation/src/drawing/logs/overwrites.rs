@@ -1,8 +1,7 @@
 //! Finds the entries that servers lose: to a leader's entries, to a truncation, or to a snapshot that lacks them.
 
-use super::Cluster;
+use super::{Cluster, identity};
 use crate::drawing::entry::{DrawnEntry, EntryState};
-use crate::drawing::stage::protocol::entry_id;
 use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_session::{CellView, EntryView, EventKind, EventView, RunHistory, WrittenView};
@@ -15,14 +14,6 @@ pub struct Overwrite {
     pub server: NodeId,
     pub slot: Slot,
     pub entry: DrawnEntry,
-}
-
-/// Tells entries apart. A vote for the same command in a later ballot is still the same entry.
-fn identity(protocol: ProtocolName, cell: &CellView) -> Option<(Option<String>, &EntryView)> {
-    let (CellView::Vote { ballot, counter, entry, .. } | CellView::Late { ballot, counter, entry, .. }) = cell else {
-        return None;
-    };
-    Some((entry_id(protocol, *ballot, *counter), entry))
 }
 
 /// Returns the entries that the servers have in one state and lack in a later one.
@@ -106,7 +97,9 @@ impl Disk {
     fn write(&mut self, write: &WrittenView) -> bool {
         match write {
             WrittenView::Truncated(_) => true,
-            WrittenView::Entries(slot, entries) => *slot < std::mem::replace(&mut self.end, slot + entries.len() as Slot),
+            WrittenView::Entries(slot, entries) => {
+                *slot < std::mem::replace(&mut self.end, slot + entries.len() as Slot)
+            }
             WrittenView::Voted(Some(slot), vote) => self.vote(*slot, &vote.value),
             _ => false,
         }

@@ -15,6 +15,8 @@ use paxos_engine::node::Slot;
 
 /// The room between two slots, and around the entries in the band of the committed ones.
 const GAP: f64 = 3.0;
+/// A slot without a command needs less room.
+const NO_OP_WIDTH: f64 = 32.0;
 /// The height of the slots' numbers, and of the word below the band.
 pub(in crate::drawing) const NOTE_HEIGHT: f64 = 16.0;
 
@@ -94,6 +96,9 @@ impl Fit<'_> {
         match (self.grid.is_vertical, self.is_full) {
             (true, true) => FULL_SIZE.y - GAP,
             (true, false) => SMALL_SIZE.y - 2.0,
+            (false, true) if column.entries().all(|entry| entry.command.is_empty()) => {
+                column.entries().map(DrawnEntry::small_width).fold(NO_OP_WIDTH, f64::max)
+            }
             (false, true) => column.entries().map(DrawnEntry::small_width).fold(FULL_SIZE.x, f64::max),
             (false, false) => column.entries().map(DrawnEntry::small_width).fold(SMALL_SIZE.x, f64::max),
         }
@@ -114,7 +119,8 @@ impl Fit<'_> {
             true => format!("0–{last}"),
             false => format!("⋯{}", entries().last().map_or("", |entry| &entry.id)),
         };
-        let mut fold = DrawnEntry::bare(if reach.applied > last { EntryState::Applied } else { EntryState::Stored }, id);
+        let mut fold =
+            DrawnEntry::bare(if reach.applied > last { EntryState::Applied } else { EntryState::Stored }, id);
         fold.decides = entries().any(|entry| entry.decides);
         Some(fold)
     }

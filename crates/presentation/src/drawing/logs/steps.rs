@@ -15,11 +15,15 @@ use crate::i18n::logs::LogPanelWords;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_session::history::value_colors::ValueColors;
-use paxos_session::why::{Chain, Entry, Fact, Objection, Step};
-use paxos_session::{NodeView, RunHistory};
+use paxos_session::why::{Chain, Entry, Fact, MAX_CHAIN_STEPS, Objection, Step};
+use paxos_session::{NodeView, RunHistory, View};
 
+/// A narrower figure has its steps in two rows, with small entries.
+pub const MIN_LEVEL_STRIP_WIDTH: f64 = 560.0;
+/// The room for the names and for four small entries.
+pub const SMALL_LOGS_WIDTH: f64 = 146.0;
 /// A larger cluster's logs would leave the sentences no room.
-const MAX_SERVERS: usize = 7;
+const MAX_SERVERS: u8 = 7;
 /// The room for the servers' names.
 const NAMES_WIDTH: f64 = 31.0;
 /// The room around the picture, which the rings need.
@@ -34,12 +38,18 @@ pub struct StepLogs {
 }
 
 impl StepLogs {
-    /// Returns one for each step, or none if the chain compares no entries.
-    pub fn of_chain(history: RunHistory<'_>, protocol: ProtocolName, chain: &Chain) -> Vec<Self> {
-        let is_in_run = chain.outcome.event < history.event_count();
-        if !is_in_run || !protocol.keeps_log() || !chain.links.iter().any(|link| compares_entries(&link.step.fact)) {
+    /// Whether a chain compares entries, in a cluster whose logs fit beside its steps.
+    pub fn suit(chain: &Chain, view: &View) -> bool {
+        let compares = chain.links.iter().any(|link| compares_entries(&link.step.fact));
+        compares && view.protocol.keeps_log() && view.node_count <= MAX_SERVERS
+    }
+
+    /// Returns one for each step, or none unless they [suit](Self::suit) the chain. `view` is any state of the run.
+    pub fn of_chain(history: RunHistory<'_>, view: &View, chain: &Chain) -> Vec<Self> {
+        if !Self::suit(chain, view) {
             return Vec::new();
         }
+        let protocol = view.protocol;
         let colors = history.value_colors();
         let mut steps: Vec<Self> = Vec::new();
         let mut lost: Vec<Overwrite> = Vec::new();
@@ -50,16 +60,20 @@ impl StepLogs {
                 lost.extend(between(history, protocol, &last.cluster, &before));
             }
             lost.extend(between(history, protocol, &before, &cluster));
-            let logs = Logs::new(protocol, &cluster, &lost, &colors).filter(|logs| logs.servers.len() <= MAX_SERVERS);
-            let Some(mut logs) = logs else { return Vec::new() };
+            let Some(mut logs) = Logs::new(protocol, &cluster, &lost, &colors) else { return Vec::new() };
             logs.mark_deciding(&link.step, &colors);
             steps.push(Self { protocol, cluster, logs });
         }
         steps
     }
 
-    pub fn server_count(&self) -> usize {
-        self.logs.servers.len()
+    /// Returns roomy pictures for steps that stand side by side in this width. A wide one borrows from the others.
+    pub fn side_by_side(steps: &[Self], width: f64, lang: Lang) -> Vec<(Figure, Point)> {
+        let share = width / MAX_CHAIN_STEPS as f64 - 6.0;
+        let within = |width: f64| steps.iter().map(|step| step.picture(width, true, lang)).collect::<Vec<_>>();
+        let generous = within(1.25 * share);
+        let needed: f64 = generous.iter().map(|(_, size)| size.x.max(0.85 * share) + 6.0).sum();
+        if needed <= width { generous } else { within(share) }
     }
 
     /// Returns a picture of at most this width, and its size. A roomy one has whole entries if they fit.
@@ -68,7 +82,7 @@ impl StepLogs {
         let pitch = breadth + if is_roomy { 6.0 } else { 4.0 };
         let has_numbers = is_roomy && self.logs.has_slots;
         let top = MARGIN + if has_numbers { NOTE_HEIGHT } else { 0.0 };
-        let rows: Vec<f64> = (0..self.server_count()).map(|row| top + breadth / 2.0 + pitch * row as f64).collect();
+        let rows: Vec<f64> = (0..self.logs.servers.len()).map(|row| top + breadth / 2.0 + pitch * row as f64).collect();
         let length = width - NAMES_WIDTH - MARGIN;
         let grid =
             Grid { start: NAMES_WIDTH, length, rows: &rows, breadth, is_vertical: false, has_numbers, has_note: false };

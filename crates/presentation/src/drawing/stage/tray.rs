@@ -127,8 +127,10 @@ impl Tray {
             [first, _, .., last] => format!("{first} … {last}"),
             few => few.join(", "),
         };
-        let on_disk = |slot| cell(slot).filter(|cell| !matches!(cell, CellView::Gone { .. })).unwrap_or(&CellView::Empty);
-        let cells = slots.map(|slot| DrawnEntry::of_cell(protocol, on_disk(slot), colors).apart_from(&rivals)).collect();
+        let on_disk =
+            |slot| cell(slot).filter(|cell| !matches!(cell, CellView::Gone { .. })).unwrap_or(&CellView::Empty);
+        let cells =
+            slots.map(|slot| DrawnEntry::of_cell(protocol, on_disk(slot), colors).apart_from(&rivals)).collect();
         Self { cells, ballot: None, note, slots: range }
     }
 
@@ -160,7 +162,7 @@ impl Tray {
             Some(_) if size.cells > 1 => 0.54 * cell_width(size, 1),
             _ => cell_width(size, self.cells.len()),
         };
-        let growth = if self.ballot.is_some() { 0.0 } else { 2.0 * (size.padding - ENTRY_MARGIN) + 0.15 * size.foot };
+        let growth = if self.ballot.is_some() { 0.0 } else { 2.0 * (size.padding - ENTRY_MARGIN) + size.foot / 6.0 };
         let height = (size.cell.1 + growth).min(FULL_SIZE.y);
         let y = top + height / 2.0 - (0.6 * (height - size.cell.1)).min(size.padding - ENTRY_MARGIN);
         for (index, cell) in self.cells.iter().enumerate() {

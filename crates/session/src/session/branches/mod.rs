@@ -23,6 +23,8 @@ pub(super) struct BranchTree {
     current: usize,
     cursor: RunCursor,
     undone: Vec<Undone>,
+    /// Played copies of the lines that the last edits and undos have replaced, the latest last.
+    replaced: Vec<Rc<Branch>>,
     /// Whether the scenario has the setting `manual`.
     is_manual: bool,
 }
@@ -43,7 +45,8 @@ impl BranchTree {
         let (by_hand, is_manual) = (&mut by_hand.iter().copied(), scenario.settings.manual);
         let (main, moment) = (Branch::new(&scenario.settings, lines_of(&scenario.body, by_hand)), Moment::default());
         let cursor = RunCursor { moment, position: 0, state: main.timeline.state_at(0, moment) };
-        let mut tree = Self { branches: vec![main], current: 0, cursor, undone: Vec::new(), is_manual };
+        let mut tree =
+            Self { branches: vec![main], current: 0, cursor, undone: Vec::new(), replaced: Vec::new(), is_manual };
         for section in &scenario.branches {
             // The parser rejects a section without a valid parent.
             if let Some(parent) = section.parent.checked_sub(1).filter(|parent| *parent < tree.branches.len()) {
@@ -60,7 +63,7 @@ impl BranchTree {
         (branch.parent, branch.shared) = (None, 0);
         let moment = Moment::default();
         let cursor = RunCursor { moment, position: 0, state: branch.timeline.state_at(0, moment) };
-        Self { branches: vec![branch], current: 0, cursor, undone: Vec::new(), is_manual: false }
+        Self { branches: vec![branch], current: 0, cursor, undone: Vec::new(), replaced: Vec::new(), is_manual: false }
     }
 
     /// Adds the branch of one section, and leaves the cursor in its parent.

@@ -7,9 +7,12 @@ use super::BranchTree;
 use super::branch::{Branch, BranchLine};
 use super::undo::Undone;
 use paxos_engine::sim::{Command, Moment};
+use std::rc::Rc;
 
 /// Undo forgets older revisions, and then removes the last executed command as usual.
 const MAX_REVISIONS: usize = 200;
+/// Undo and redo replay nothing for this many steps back. Each copy takes as much memory as the run.
+const MAX_PLAYED_COPIES: usize = 3;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Revision {
@@ -46,17 +49,33 @@ impl BranchTree {
         if retimed != edited.lines {
             edited.replace_lines(retimed, Moment::END);
         }
-        let moment = self.end_of_tick();
-        let old = std::mem::replace(self.branch_mut(), edited.clone());
+        let lines = self.adopt(edited.clone(), self.end_of_tick());
+        self.keep(Revision { lines, command, entered_at: None, has_opened_branch });
+        self.undone.clear();
+        edited
+    }
+
+    /// Puts a played branch in the place of the current one, up to `moment`. Returns the old lines.
+    fn adopt(&mut self, played: Branch, moment: Moment) -> Vec<BranchLine> {
+        let old = std::mem::replace(self.branch_mut(), played);
         let branch = self.branch_mut();
         branch.parent = old.parent;
         branch.shared = old.shared;
         branch.revisions = old.revisions;
         branch.truncate_to(moment);
         self.seek(moment);
-        self.keep(Revision { lines: old.lines, command, entered_at: None, has_opened_branch });
-        self.undone.clear();
-        edited
+        old.lines
+    }
+
+    /// Keeps a played copy of lines that are about to be replaced, so that going back to them needs no replay.
+    pub fn remember(&mut self, played: &Rc<Branch>) {
+        self.replaced.retain(|known| known.lines != played.lines);
+        self.replaced.push(Rc::clone(played));
+        self.replaced.drain(..self.replaced.len().saturating_sub(MAX_PLAYED_COPIES));
+    }
+
+    pub fn remembered(&self, lines: &[BranchLine]) -> Option<&Branch> {
+        self.replaced.iter().map(Rc::as_ref).find(|known| known.lines == lines)
     }
 
     /// Call this before a command is inserted into the current branch.
@@ -97,6 +116,9 @@ impl BranchTree {
 
     /// Plays other lines up to `moment`, and returns the old ones.
     fn replace_lines(&mut self, lines: Vec<BranchLine>, moment: Moment) -> Vec<BranchLine> {
+        if let Some(played) = self.remembered(&lines) {
+            return self.adopt(played.scratch_copy(), moment);
+        }
         let old = self.branch().lines.clone();
         self.branch_mut().replace_lines(lines, moment);
         self.seek(moment);

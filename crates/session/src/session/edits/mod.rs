@@ -149,6 +149,7 @@ impl Session {
         }
         trial.play(&mut Slice::endless());
         let mut session = self.clone();
+        session.remember_outline();
         let ahead = session.tree.revise(trial.edited.borrow().clone(), trial.command.clone());
         session.check_text_capacity()?;
         *self = session;

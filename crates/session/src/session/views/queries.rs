@@ -6,6 +6,7 @@ use super::narration::NarratedText;
 use super::outline::{Outline, body_end};
 use crate::scenario::{Expectation, Statement};
 use crate::session::Session;
+use crate::session::branches::branch::Branch;
 use paxos_engine::node::Value;
 use paxos_engine::sim::Command;
 use paxos_engine::world::{CodeViolation, Property, Violation};
@@ -18,9 +19,19 @@ impl Session {
     pub fn outline(&self) -> Rc<Outline> {
         let branch = self.branch();
         let now = self.tree.frontier().tick;
-        match branch.memo.get::<Outline>() {
-            Some(outline) if outline.end >= now => outline,
-            _ => branch.memo.set(Outline::new(branch, None, &self.scenario.settings, LookAhead::new(self, now))),
+        if let Some(outline) = branch.memo.get::<Outline>().filter(|outline| outline.end >= now) {
+            return outline;
+        }
+        let played = self.tree.remembered(&branch.lines).filter(|played| played.event_count() >= branch.event_count());
+        let head_start = played.map(Branch::scratch_copy);
+        branch.memo.set(Outline::new(branch, head_start, &self.scenario.settings, LookAhead::new(self, now)))
+    }
+
+    /// Call this before an edit or its undo replaces the lines.
+    pub(in crate::session) fn remember_outline(&mut self) {
+        let outline = self.branch().memo.get::<Outline>();
+        if let Some(played) = outline.as_ref().and_then(|outline| outline.played()) {
+            self.tree.remember(played);
         }
     }
 

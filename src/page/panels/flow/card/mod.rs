@@ -20,6 +20,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ActionLabels;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{FlowLabels, PreviewWords, fixity_sentence, preview_sentence};
+use paxos_presentation::i18n::logs::PhaseWords;
 use paxos_presentation::i18n::naming::command_name;
 use paxos_session::edits::Edit;
 use paxos_session::history::value_colors::ValueColors;
@@ -97,6 +98,9 @@ pub(super) fn use_card(
             (None, Target::Pin(line)) => writer.of_pin(line)?,
             (None, Target::Line(node, tick)) => writer.of_line(node, tick)?,
             (None, Target::Outcome(_)) => Card { notes: vec![writer.words.click_to_ask.to_owned()], ..Card::default() },
+            (None, Target::Phase(_)) => {
+                Card { notes: vec![PhaseWords::of(props.lang).click_to_open.to_owned()], ..Card::default() }
+            }
             (None, Target::Fold(from, to)) => {
                 let name = fill(writer.words.bracket, &[("from", &from), ("to", &(to - 1))]);
                 Card { notes: writer.notes(name, Some(writer.words.click_to_fold)), ..Card::default() }

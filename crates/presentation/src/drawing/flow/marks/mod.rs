@@ -10,10 +10,10 @@ mod zookeeper;
 
 use super::chart::Chart;
 use super::phases::PhaseKind;
-use super::ribbons::Ribbon;
-use crate::i18n::logs::PhaseWords;
+use super::ribbons::Ribbons;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
+use crate::i18n::logs::PhaseWords;
 use crate::i18n::naming::{entry_name, shortened};
 use crate::i18n::spacetime::SpaceTimeWords;
 use crate::i18n::words::log::LogWords;
@@ -110,7 +110,7 @@ pub(crate) trait Marks {
         _history: RunHistory<'_>,
         _nodes: &[NodeView],
         _events: &[Rc<EventView>],
-        _ribbons: &mut [Ribbon],
+        _ribbons: &mut Ribbons,
     ) {
     }
 

@@ -1,12 +1,12 @@
 //! The flow's labels for Zab events.
 
 use super::labels::{EventLabel, Tone, label};
-use crate::drawing::flow::phases::PhaseKind;
-use crate::i18n::logs::{PeerWords, PhaseWords};
 use super::{Connecting, Look, Marks, Standing, chosen_entry_text, client_label, short_value};
+use crate::drawing::flow::phases::PhaseKind;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
+use crate::i18n::logs::{PeerWords, PhaseWords};
 use crate::i18n::naming::entry_name;
 use crate::i18n::words::zab::{ZabWords, delivered_at};
 use paxos_engine::node::{NodeId, Slot, Value};

@@ -2,20 +2,20 @@
 
 mod sessions;
 
+use super::labels::{EventLabel, Tone, label};
 use super::{Connecting, Marks};
 use crate::drawing::flow::chart::Chart;
-use crate::drawing::flow::ribbons::Ribbon;
-use super::labels::{EventLabel, Tone, label};
+use crate::drawing::flow::ribbons::Ribbons;
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
 use crate::i18n::words::zookeeper::observed::ClientHistoryWords;
 use paxos_engine::node::NodeId;
-use paxos_protocols::zookeeper::console::RecipeReport;
-use paxos_protocols::zookeeper::{Connection, Reason, ZooKeeper};
 use paxos_protocols::log::KeyValue;
 use paxos_protocols::zab::Zab;
+use paxos_protocols::zookeeper::console::RecipeReport;
+use paxos_protocols::zookeeper::{Connection, Reason, ZooKeeper};
 use paxos_session::{EventView, NodeView, ReasonView, RunHistory};
 use std::rc::Rc;
 
@@ -55,7 +55,7 @@ impl Marks for ZooKeeper {
         history: RunHistory<'_>,
         nodes: &[NodeView],
         events: &[Rc<EventView>],
-        ribbons: &mut [Ribbon],
+        ribbons: &mut Ribbons,
     ) {
         sessions::follow(chart, history, nodes, events, ribbons);
     }

@@ -1,10 +1,11 @@
-//! Makes each session its client's ribbon, and draws each watch along the server that holds it.
+//! Follows the sessions, the watches and the znodes. A session is its client's ribbon.
 
+use crate::drawing::draw::text_width;
 use crate::drawing::flow::chart::Chart;
 use crate::drawing::flow::marks::Look;
-use crate::drawing::flow::ribbons::{Inset, InsetKind, Ribbon, Span, Watch};
+use crate::drawing::flow::ribbons::{Inset, InsetKind, Ribbons, Span, Watch};
 use crate::drawing::flow::words::Words;
-use crate::drawing::draw::text_width;
+use crate::drawing::flow::znodes::Znode;
 use crate::i18n::abridge::abridged;
 use crate::i18n::fill::fill;
 use crate::i18n::logs::PeerWords;
@@ -33,7 +34,7 @@ struct Session {
 
 struct Tracker<'a> {
     chart: &'a Chart,
-    ribbons: &'a mut [Ribbon],
+    ribbons: &'a mut Ribbons,
     /// One for each lane. A server's stays empty.
     sessions: Vec<Session>,
     /// The session that a server has last offered each lane's client.
@@ -48,7 +49,7 @@ pub(super) fn follow(
     history: RunHistory<'_>,
     nodes: &[NodeView],
     events: &[Rc<EventView>],
-    ribbons: &mut [Ribbon],
+    ribbons: &mut Ribbons,
 ) {
     let lanes = chart.lanes.len();
     let sessions = vec![Session::default(); lanes];
@@ -60,7 +61,7 @@ pub(super) fn follow(
         if node.is_client() {
             tracker.follow_client(lane, event);
         } else {
-            tracker.follow_server(event);
+            tracker.follow_server(event, step);
             if tracker.may_change_watches(lane, event) {
                 let nodes = history.nodes_at(chart.events.start + step);
                 tracker.update_watches(lane, &nodes[node.index()], step);
@@ -91,6 +92,9 @@ impl Tracker<'_> {
             let znodes = tree.into_iter().flat_map(|tree| tree.ephemerals(id.0)).cloned().collect();
             self.sessions[lane] =
                 Session { id: Some(id), is_connected, is_in_doubt: !is_connected, znodes, ..Session::default() };
+            for path in self.sessions[lane].znodes.clone() {
+                self.note_creation(&path, Owner::Session(id.0), 0);
+            }
             self.offered[lane] = Some(id);
             self.show(lane, 0);
         }
@@ -119,7 +123,7 @@ impl Tracker<'_> {
         }
     }
 
-    fn follow_server(&mut self, event: &EventView) {
+    fn follow_server(&mut self, event: &EventView, step: usize) {
         for reason in &event.reasons {
             match (reason.zookeeper(), reason.broadcast()) {
                 (Some(Reason::LetsIn { client, session }), _) if let Some(lane) = self.chart.find_lane(*client) => {
@@ -132,6 +136,7 @@ impl Tracker<'_> {
                     self.applied = place + 1;
                     if let Some(prepared) = txn.command.prepared() {
                         self.apply(prepared.session, &prepared.txn);
+                        self.note_znodes(&prepared.txn, step);
                     }
                 }
                 _ => {}
@@ -163,6 +168,26 @@ impl Tracker<'_> {
         }
     }
 
+    fn note_znodes(&mut self, txn: &TreeTxn, step: usize) {
+        match txn {
+            TreeTxn::Create { path, owner, .. } => self.note_creation(path, *owner, step),
+            TreeTxn::Multi(parts) => parts.iter().for_each(|part| self.note_znodes(part, step)),
+            TreeTxn::Delete { .. } | TreeTxn::CloseSession { .. } => {
+                for path in txn.paths() {
+                    if let Some(znode) = self.ribbons.znodes.iter_mut().rfind(|znode| znode.path == **path) {
+                        znode.steps.end = step;
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn note_creation(&mut self, path: &str, owner: Owner, step: usize) {
+        let owner = if let Owner::Session(id) = owner { SessionId(id).client() } else { None };
+        self.ribbons.znodes.push(Znode { path: path.to_owned(), owner, steps: step..self.chart.last_step() + 1 });
+    }
+
     /// Begins a span, unless the client is down or paused, which its ribbon already says.
     fn show(&mut self, lane: usize, step: usize) {
         let words = PeerWords::of(self.chart.lang);
@@ -177,7 +202,7 @@ impl Tracker<'_> {
             Some(path) => (Look::Session, Words::new(words.session_owns, short(path))),
             None => (Look::Session, Words::new(words.session, "")),
         };
-        let spans = &mut self.ribbons[lane].spans;
+        let spans = &mut self.ribbons.lanes[lane].spans;
         let next = spans.partition_point(|span| span.step <= step);
         let span = Span { words, ..Span::bare(step, look, "") };
         match spans[..next].last().map(|last| (last.look, &last.words)) {
@@ -192,7 +217,7 @@ impl Tracker<'_> {
 
     fn may_change_watches(&self, lane: usize, event: &EventView) -> bool {
         let is_open = |watch: &Watch| watch.steps.end > self.chart.last_step();
-        let has_watches = self.ribbons[lane].watches.iter().any(is_open);
+        let has_watches = self.ribbons.lanes[lane].watches.iter().any(is_open);
         let changes = |reason: &Reason| match reason {
             Reason::Reads { request, .. } => request.contains(" -w") || request.to_ascii_lowercase().contains("watch"),
             Reason::WatchesAgain { .. } | Reason::RestoresPersistentWatches { .. } => true,
@@ -219,7 +244,7 @@ impl Tracker<'_> {
             held.extend(watch.filter(|watch| !held.contains(watch)));
         }
         let open_end = self.chart.last_step() + 1;
-        let ribbon = &mut self.ribbons[lane];
+        let ribbon = &mut self.ribbons.lanes[lane];
         for watch in ribbon.watches.iter_mut().filter(|watch| watch.steps.end == open_end) {
             match held.iter().position(|(client, path)| *client == watch.client && *path == watch.path) {
                 Some(index) => drop(held.remove(index)),

@@ -1,0 +1,54 @@
+//! The logs beside the flow, its folded phases, and a figure's strip of steps. Native tests cover what they show.
+
+use super::flow::{flow_of, point_on, stroke};
+use super::person::shared_link;
+use crate::axe::expect_no_violation;
+use crate::cases;
+use crate::page::{Page, starts_with};
+use crate::suite::{Case, Fixture};
+use anyhow::{Context, Result};
+
+pub const CASES: &[Case] =
+    cases![the_logs_follow_the_pointer_and_a_click_opens_a_phase, a_figure_shows_its_steps_and_opens_one];
+
+/// n1 takes a write that no other server gets, and must discard it later.
+const OVERWRITE: &str = "protocol raft\nat 0 fire n1\nat 70 isolate n1\npropose c1 \"x=1\"\nat 400 heal";
+
+async fn gutter_has(page: &Page, text: &str, expected: bool) -> Result<()> {
+    let script = format!("return document.querySelector('.flow-heads').textContent.includes('{text}') === {expected}");
+    page.until(&format!("the gutter has {text}: {expected}"), &script).await.map(drop)
+}
+
+async fn the_logs_follow_the_pointer_and_a_click_opens_a_phase(fixture: Fixture) -> Result<()> {
+    let lines = "protocol zab\nat 200 propose c1 \"x=1\"\nat 300 crash n3\nat 600 propose c1 \"x=2\"\nrun to 900";
+    let page = flow_of(&fixture, lines).await?;
+    gutter_has(&page, "x=1", false).await?;
+    let (x, y) = point_on(&page, ".flow-pin", 0.99).await?;
+    page.hover(x + 300.0, y).await?;
+    gutter_has(&page, "x=1", true).await?;
+    page.hover(5.0, 5.0).await?;
+    gutter_has(&page, "x=1", false).await?;
+    let votes =
+        "return [...document.querySelectorAll('.flow-overlay text')].some((it) => it.textContent === 'vote n3')";
+    let (x, y) = point_on(&page, ".flow-folded", 0.0).await?;
+    stroke(&page, "mouse", &[(x + 20.0, y + 40.0)]).await?;
+    page.until("the first election shows its votes", votes).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_figure_shows_its_steps_and_opens_one(fixture: Fixture) -> Result<()> {
+    const HAS_STRIP: &str =
+        "return document.querySelector('.is-strip .entry-struck') && !document.querySelector('.flow')";
+    let author = flow_of(&fixture, &format!("{OVERWRITE}\nat 600 caption \"Gone.\" why discards")).await?;
+    let link = shared_link(&author, true).await?;
+    let (_, fragment) = link.split_once('#').context("a link without a run")?;
+    let page = fixture.open(&format!("embed.html?moment=600#{fragment}")).await?;
+    page.resize(720, 440).await?;
+    page.until("the steps show the logs", HAS_STRIP).await?;
+    expect_no_violation(&page, "with a strip of steps").await?;
+    page.click("button", starts_with("n1 must discard")).await?;
+    page.until("the step opens into the flow", "return document.querySelector('.flow-heads .entry-struck')").await?;
+    page.click("button", "All steps").await?;
+    page.until("the steps are back", HAS_STRIP).await?;
+    fixture.expect_no_errors(&page).await
+}
