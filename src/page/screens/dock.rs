@@ -12,7 +12,9 @@ use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::measure::use_size;
 use crate::page::widgets::values::colored;
-use paxos_presentation::drawing::logs::{MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend};
+use paxos_presentation::drawing::logs::{
+    MAX_SERVERS_IN_COLUMN, MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend,
+};
 use paxos_presentation::explain::chain::ChainWriter;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
@@ -118,7 +120,8 @@ fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps
         "dock",
         inquiry.chain().map(|_| "is-open"),
         (!logs.is_empty()).then_some("has-logs"),
-        is_strip.then_some("is-strip")
+        is_strip.then_some("is-strip"),
+        (is_strip && view.node_count <= MAX_SERVERS_IN_COLUMN).then_some("fits-column")
     );
     let painter = DockPainter {
         controller,

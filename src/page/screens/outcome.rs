@@ -5,20 +5,20 @@ use super::flow::can_ask_why;
 use super::regions::has_part;
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
-use crate::page::state::why::{Inquiry, Question};
-use crate::page::state::{MAX_SHORT_RUN_EVENTS, PageState};
+use crate::page::state::why::{Inquiry, Question, WhyAction};
+use crate::page::state::{MAX_SHORT_RUN_EVENTS, PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
 use paxos_presentation::course::lesson_number;
-use paxos_presentation::explain::chain::ChainWriter;
+use paxos_presentation::explain::chain::{ChainWriter, Remedy};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::{PreviewWords, headline_sentence};
 use paxos_session::part::Part;
 use paxos_session::views::outline::Outline;
-use paxos_session::why::Step;
+use paxos_session::why::{Chain, Step};
 use paxos_session::{Session, Slice, part};
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -76,6 +76,9 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             if inquiry.chain().is_none() && inquiry.can_explain_edit() {
                 {why_button(controller, Question::Edit, page.lang)}
             }
+            if let Some(chain) = inquiry.chain().filter(|_| page.offer().flow.takes_commands && page.offer().shows_outcomes) {
+                {remedy_button(controller, writer, chain)}
+            }
             if is_luck {
                 <small>{PreviewWords::of(page.lang).luck_about}</small>
             } else if let Some(rule) = inquiry.chain().filter(|_| page.offer().shows_outcomes).and_then(|chain| writer.rule(chain, view)) {
@@ -86,6 +89,22 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             }
         </p>
     }
+}
+
+/// The remedy comes at the end of the run, which then plays on.
+fn remedy_button(controller: &RunController, writer: ChainWriter, chain: &Chain) -> Html {
+    let Some(Remedy { command, name }) = writer.remedy(chain) else { return Html::default() };
+    let outline = controller.read(Session::outline);
+    let Some(end) = outline.history().and_then(|it| it.moments().get(chain.outcome.event).copied()) else {
+        return Html::default();
+    };
+    let onclick = controller.callback(move |controller| {
+        controller.dispatch(WorkbenchAction::Why(WhyAction::Close));
+        controller.seek(end);
+        controller.command(command.clone());
+        controller.play();
+    });
+    html! { <>{" "}<button type="button" class="ask-why" {onclick}>{name}</button></> }
 }
 
 fn why_button(controller: &RunController, question: Question, lang: Lang) -> Html {

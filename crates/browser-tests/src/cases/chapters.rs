@@ -155,8 +155,9 @@ async fn the_consoles_of_a_wrong_answer_stay_above_the_transport(fixture: Fixtur
 async fn the_diagram_of_a_lesson_keeps_its_start_and_its_cursor_in_view(fixture: Fixture) -> Result<()> {
     const SHOWS_START: &str = "return document.querySelector('.flow-scroll').scrollLeft === 0";
     const SHOWS_CURSOR: &str = "const box = (name) => document.querySelector(name).getBoundingClientRect();
-        const cursor = box('.flow-ahead').left;
-        return cursor > box('.flow-heads').right && cursor < box('.flow-scroll').right";
+        const [start, end] = document.querySelector('.flow.is-vertical') ? ['top', 'bottom'] : ['left', 'right'];
+        const cursor = box('.flow-ahead')[start];
+        return cursor > box('.flow-heads')[end] && cursor < box('.flow-scroll')[end]";
     let page = visit(&fixture, "#course/many-commands").await?;
     page.resize(1280, 800).await?;
     page.click("button", "Flow").await?;

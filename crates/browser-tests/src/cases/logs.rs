@@ -12,7 +12,7 @@ pub const CASES: &[Case] =
     cases![the_logs_follow_the_pointer_and_a_click_opens_a_phase, a_figure_shows_its_steps_and_opens_one];
 
 /// n1 takes a write that no other server gets, and must discard it later.
-const OVERWRITE: &str = "protocol raft\nat 0 fire n1\nat 70 isolate n1\npropose c1 \"x=1\"\nat 400 heal";
+const OVERWRITE: &str = "protocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 80 isolate n1\nat 400 heal";
 
 async fn gutter_has(page: &Page, text: &str, expected: bool) -> Result<()> {
     let script = format!("return document.querySelector('.flow-heads').textContent.includes('{text}') === {expected}");

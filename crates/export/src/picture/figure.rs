@@ -4,7 +4,7 @@ use super::pen::Pen;
 use paxos_presentation::drawing::brush::{Brush, Paint};
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_color};
-use paxos_presentation::drawing::palette::{DARK, LIGHT, OWNER_COLORS, Palette};
+use paxos_presentation::drawing::palette::{DARK, LIGHT, Palette};
 use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
 use paxos_session::history::value_colors::{FAMILIES, Hue, SHADES};
 
@@ -14,11 +14,10 @@ fn color(pen: &Pen, paint: Paint, value: Option<&DrawnValue>) -> &'static str {
 
 /// Returns every light colour with its dark one. The light spelling is the key, so `#fff` and `#FFF` differ.
 pub(super) fn dark_twins() -> impl Iterator<Item = [&'static str; 2]> {
-    use Paint::{Bad, Dim, Disk, DiskEdge, Edge, Ground, Highlight, Ink, Marker, Memory, OnFill, Owner, Panel};
+    use Paint::{Bad, Dim, Disk, DiskEdge, Edge, Ground, Highlight, Ink, Marker, Memory, OnFill, Panel};
     let paints = [Ink, Dim, Edge, Ground, Panel, Marker, Highlight, Memory, Disk, DiskEdge, OnFill, Bad];
-    let paints = paints.into_iter().chain((0..OWNER_COLORS).map(Owner));
     let hues = (0..FAMILIES * SHADES).map(|index| Hue { family: index / SHADES, shade: index % SHADES });
-    let paints = paints.map(|paint| [paint_color(paint, &LIGHT, false), paint_color(paint, &DARK, true)]);
+    let paints = paints.into_iter().map(|paint| [paint_color(paint, &LIGHT, false), paint_color(paint, &DARK, true)]);
     paints.chain(hues.map(|hue| [false, true].map(|dark| hue_color(hue, dark)))).chain([[LIGHT.line, DARK.line]])
 }
 
@@ -38,7 +37,7 @@ fn paint_color(paint: Paint, palette: &Palette, is_dark: bool) -> &'static str {
         Paint::DiskEdge => pick("#c4bba6", "#5f584c"),
         Paint::OnFill => pick("#FFF", "#12141a"),
         Paint::Bad => palette.bad,
-        Paint::Owner(index) => palette.owners[index],
+        Paint::Owner(hue) => hue_color(hue, is_dark),
     }
 }
 

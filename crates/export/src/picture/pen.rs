@@ -5,10 +5,11 @@ use crate::ExportOptions;
 use paxos_engine::node::NodeId;
 use paxos_presentation::drawing::draw::{px, text_width, translate};
 use paxos_presentation::drawing::hues::{DrawnValue, hue_color};
-use paxos_presentation::drawing::palette::{DARK, LIGHT, Palette, client_color_index};
+use paxos_presentation::drawing::palette::{DARK, LIGHT, Palette};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_session::Session;
+use paxos_session::history::value_colors::Hue;
 use paxos_session::history::value_colors::ValueColors;
 
 /// An SVG writer with a palette and a language.
@@ -69,7 +70,7 @@ impl Pen {
     }
 
     pub fn client(&self, client: NodeId) -> &'static str {
-        self.palette.owners[client_color_index(client)]
+        hue_color(Hue::of_client(client), self.dark)
     }
 
     /// Draws a text whose baseline passes through `at`.

@@ -19,7 +19,7 @@ use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::draw::{px, translate};
 use paxos_presentation::drawing::fixed::{HEIGHTS, UPRIGHT_HEIGHT, WIDTHS};
 use paxos_presentation::drawing::flow::{Chart, ChartOptions, Frame, Layout, Tense, events_around};
-use paxos_presentation::drawing::logs::{Cluster, SMALL_LOGS_WIDTH, StepLogs};
+use paxos_presentation::drawing::logs::{Cluster, MAX_SERVERS_IN_COLUMN, SMALL_LOGS_WIDTH, StepLogs};
 use paxos_presentation::drawing::options::FrameView;
 use paxos_presentation::drawing::stage::geometry::{Point, Ring};
 use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
@@ -150,7 +150,8 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
 /// Returns the steps with their logs. Each has a roomy picture and a small one, of which the style sheet shows one.
 fn strip(run: &Session, explanation: &Explanation, lang: Lang) -> String {
     let mut pen = Pen::new(run, &ExportOptions { chinese: lang == Lang::Zh, ..ExportOptions::up_to_here(run) });
-    pen.svg.open("ol", &[("class", "strip")]);
+    let fits_column = run.view().node_count <= MAX_SERVERS_IN_COLUMN;
+    pen.svg.open("ol", &[("class", if fits_column { "strip column" } else { "strip" })]);
     let roomy = StepLogs::side_by_side(&explanation.logs, ROOMY_STRIP_WIDTH, lang);
     for ((logs, roomy), sentence) in explanation.logs.iter().zip(roomy).zip(&explanation.sentences) {
         pen.svg.open("li", &[]);

@@ -1,5 +1,7 @@
 //! How each shape is painted. Colour means a value, ink means authority, and red means a fault.
 
+use paxos_session::history::value_colors::Hue;
+
 /// A colour by its purpose. The page takes it from the style sheet, and a picture from its palette.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Paint {
@@ -23,8 +25,8 @@ pub enum Paint {
     Bad,
     /// The colour of the shape's value. Without a value, it is `Dim`.
     Value,
-    /// The colour of a client that owns data, as an index into the palette's owners.
-    Owner(usize),
+    /// The colour of a client that owns data.
+    Owner(Hue),
 }
 
 /// How much of what lies behind it a shape covers.

@@ -1,6 +1,6 @@
 //! The colours of values. Everything else on the stage and in the flow is neutral, except faults, which are red.
 
-use paxos_engine::node::{Data, Value};
+use paxos_engine::node::{Data, NodeId, Value};
 use paxos_protocols::log::LogEntry;
 use paxos_session::history::value_colors::{FAMILIES, Hue, SHADES, ValueColors};
 use paxos_session::{EntryView, EventView, MessageContent, WrittenView};
@@ -40,6 +40,11 @@ pub fn hue_class(hue: Hue) -> [&'static str; 2] {
     [CLASSES[hue.family], ["shade-1", "shade-2", "shade-3"][hue.shade]]
 }
 
+/// Returns the CSS classes that set `--value` to a client's colour.
+pub fn client_class(client: NodeId) -> [&'static str; 2] {
+    hue_class(Hue::of_client(client))
+}
+
 pub fn hue_color(hue: Hue, dark: bool) -> &'static str {
     (if dark { &DARK_HUES } else { &LIGHT_HUES })[hue.family][hue.shade]
 }
@@ -65,10 +70,12 @@ impl DrawnValue {
     pub fn of_entry(entry: &EntryView, colors: &ValueColors) -> Self {
         match entry {
             EntryView::NoOp => Self { name: LogEntry::NoOp.value(), hue: None },
-            EntryView::Command { operation, .. } => {
-                Self { name: operation.clone(), hue: colors.of(operation.as_str()) }
-            }
+            EntryView::Command { client, operation, .. } => Self::of_request(*client, operation, colors),
         }
+    }
+
+    pub fn of_request(sender: NodeId, value: &Value, colors: &ValueColors) -> Self {
+        Self { name: value.clone(), hue: colors.of_request(sender, value.as_str()) }
     }
 
     pub fn of_message(content: &MessageContent, colors: &ValueColors) -> Option<Self> {

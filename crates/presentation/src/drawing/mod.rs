@@ -21,6 +21,6 @@ pub mod options;
 pub mod palette;
 pub mod points;
 #[cfg(test)]
-mod samples;
+pub(crate) mod samples;
 pub mod stage;
 pub mod tables;

@@ -17,6 +17,7 @@ catalogue! {
         reading: "Reading the run …" | "正在读取这次运行…",
         before: "Before, {sentence}" | "原先{sentence}",
         luck: "Luck: its timeout is random." | "运气：它的超时是随机的。",
+        restart: "Restart {node}" | "重启 {node}",
         lesson: "Lesson {number}" | "第 {number} 课",
         back: "Back to the previous question" | "回到上一个问题",
         close: "Close the explanation" | "关闭解释",

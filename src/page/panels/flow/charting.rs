@@ -43,8 +43,10 @@ impl Unfolded {
         next
     }
 
-    pub fn opening(&self, phase: u64) -> Self {
+    /// If time runs down, there is room for only one open phase.
+    pub fn opening(&self, phase: u64, is_vertical: bool) -> Self {
         let mut next = self.clone();
+        next.phases.retain(|_| !is_vertical);
         next.phases.push(phase);
         next
     }
@@ -125,20 +127,33 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &Unfo
     });
     let saving = Saving::of(props, drawn.chart(), unfolded);
     let about_tree = props.chain().filter(|_| props.view.protocol.keeps_tree()).cloned();
-    let inputs = (drawn.clone(), viewport.size, zoom, saving, about_tree);
-    let layout = use_memo(inputs, |(drawn, (width, height), zoom, saving, about_tree)| {
+    let asked = asked_chain(props).filter(|_| zoom == 1.0);
+    let inputs = (drawn.clone(), viewport.size, zoom, saving, about_tree, asked);
+    let layout = use_memo(inputs, |(drawn, (width, height), zoom, saving, about_tree, asked)| {
         let mut chart = drawn.chart().clone();
         if let Some(chain) = about_tree {
             part::panels(|| chart.show_znodes_of(chain));
         }
         let frame = Frame::new(*width, *height, &chart).stretched(*zoom);
-        match saving {
+        let whole = asked.as_ref().map(|chain| (chart.clone(), frame.clone(), chain));
+        let layout = match saving {
             Saving::Nothing => Layout::new(chart, frame),
             Saving::Phases(open) => Layout::with_folded_phases(chart, frame, open),
             Saving::Rest(chain) => Layout::around_chain(chart, frame, chain),
+        };
+        match whole {
+            Some((chart, frame, chain)) if !layout.holds_chain(chain) => Layout::around_chain(chart, frame, chain),
+            _ => layout,
         }
     });
     Charted { layout: Shared::from(layout), options: drawn.options.clone(), is_stale: drawn.history != job.history }
+}
+
+/// Returns the chain that the user has asked of a log. The picture must not move under an edit, or in a puzzle.
+fn asked_chain(props: &FlowProps) -> Option<Shared<Chain>> {
+    let inquiry = props.inquiry.as_ref()?;
+    let is_asked = !inquiry.is_authored() && inquiry.consequence().is_none() && props.board.is_none();
+    inquiry.chain().filter(|_| is_asked && props.view.protocol.keeps_log()).cloned()
 }
 
 fn chart_options(props: &FlowProps, unfolded: &[Range<u64>]) -> ChartOptions {

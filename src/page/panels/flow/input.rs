@@ -45,7 +45,7 @@ impl Context {
             match output {
                 Output::Request(request) => self.on_request.emit(request),
                 Output::Fold(ticks) => self.unfolded.set(self.unfolded.toggling(ticks)),
-                Output::Open(tick) => self.unfolded.set(self.unfolded.opening(tick)),
+                Output::Open(tick) => self.unfolded.set(self.unfolded.opening(tick, self.layout.frame.is_vertical)),
                 Output::Pan(by) => {
                     let offset = self.viewport.offset();
                     self.viewport.scroll_to(Point::new(offset.x + by.x, offset.y + by.y));

@@ -5,7 +5,6 @@ use paxos_presentation::drawing::brush::{Brush, Paint};
 use paxos_presentation::drawing::draw::px;
 use paxos_presentation::drawing::entry::DrawnEntry;
 use paxos_presentation::drawing::hues::{DrawnValue, hue_class};
-use paxos_presentation::drawing::palette::OWNER_CLASSES;
 use paxos_presentation::drawing::points::Point;
 use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
 use yew::prelude::*;
@@ -36,8 +35,7 @@ fn paint_classes(paint: Paint) -> [Option<&'static str>; 2] {
         Paint::DiskEdge => ("fill-disk-edge", "line-disk-edge"),
         Paint::OnFill => ("fill-on-fill", "line-on-fill"),
         Paint::Bad => ("fill-bad", "line-bad"),
-        Paint::Value => ("fill-value", "line-value"),
-        Paint::Owner(_) => ("fill-owner", "line-owner"),
+        Paint::Value | Paint::Owner(_) => ("fill-value", "line-value"),
     };
     [Some(fill), Some(line)]
 }
@@ -45,7 +43,7 @@ fn paint_classes(paint: Paint) -> [Option<&'static str>; 2] {
 /// Renders a path. With `is_measured`, dashes count in hundredths of the path.
 pub(super) fn render_path(brush: &Brush, data: &str, value: Option<&DrawnValue>, is_measured: bool) -> Html {
     let given = |text: &'static str| (!text.is_empty()).then_some(text);
-    let owner = if let Paint::Owner(index) = brush.line { Some(OWNER_CLASSES[index]) } else { None };
+    let owner = if let Paint::Owner(hue) = brush.line { Some(hue_class(hue)) } else { None };
     let (fill, line) = (paint_classes(brush.fill)[0], paint_classes(brush.line)[1]);
     html! {
         <path

@@ -9,7 +9,7 @@ use crate::page::state::model::{CommandValidator, Selection, Shared};
 use crate::page::widgets::measure::use_size;
 use paxos_engine::node::{NodeId, TimerName};
 use paxos_engine::sim::Command;
-use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::drawing::hues::client_class;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::navigation::LiveWords;

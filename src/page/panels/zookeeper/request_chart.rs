@@ -6,7 +6,7 @@ use crate::page::widgets::measure::use_size;
 use paxos_engine::node::NodeId;
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::drawing::hues::client_class;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::shortened;

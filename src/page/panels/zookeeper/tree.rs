@@ -4,7 +4,7 @@
 use super::znode::details;
 use crate::page::state::model::Shared;
 use paxos_engine::node::NodeId;
-use paxos_presentation::drawing::palette::client_class;
+use paxos_presentation::drawing::hues::client_class;
 use paxos_presentation::drawing::tables::tree::{TreeCell, TreeRow};
 use paxos_presentation::drawing::tables::zookeeper::{ServerColumn, columns, paths};
 use paxos_presentation::i18n::Lang;

@@ -27,6 +27,7 @@ use crate::page::state::tour::StopKind;
 use crate::page::state::why::WhyAction;
 use crate::page::state::{PageState, PauseReason, TourAction, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
+use paxos_engine::sim::Moment;
 use paxos_presentation::drawing::fixed::FixedLayout;
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::guide::GuideWords;
@@ -113,7 +114,11 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
 fn use_opening_chain(controller: &RunController, page: &PageState, embed: Embed) -> Option<Subject> {
     let Stretch { start, end, .. } = page.stretch;
     let opened_at = *use_memo(page.shown.facts.run, |_| page.shown.view.moment);
-    let is_at_start = page.shown.view.moment == start.unwrap_or(opened_at);
+    let view = &page.shown.view;
+    // A bare tick names its end, at which the run shows the moment of its last event.
+    let is_at_end_of =
+        |start: Moment| start == Moment::after_tick(view.moment.tick) && view.next_tick != Some(start.tick);
+    let is_at_start = view.moment == start.unwrap_or(opened_at) || start.is_some_and(is_at_end_of);
     if !(embed.opens_chain && is_at_start) || page.shown.status.is_stand_in() || words::is_changed(controller, page) {
         return None;
     }

@@ -7,6 +7,7 @@ use super::words::Words;
 use crate::drawing::entry::{DrawnEntry, EntryState};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::stage::message::kind_name;
+use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::logs::PeerWords;
@@ -76,7 +77,7 @@ pub struct Arrow {
     pub(super) chip: Option<DrawnEntry>,
     /// Whether it is a ping for which a pipe stands.
     pub(super) is_piped: bool,
-    /// Whether a folded phase hides it.
+    /// Whether a folded phase hides it, or a picture that has room only for a chain.
     pub(super) is_folded: bool,
 }
 
@@ -90,9 +91,16 @@ impl Arrow {
     }
 
     /// Returns the words beside its chip, which already has the value's colour.
-    pub(super) fn name_words(&self) -> Words {
-        let has_value = self.chip.is_some() && self.words.value.is_some();
-        Words { bold: if has_value { String::new() } else { self.words.bold.clone() }, ..self.words.clone() }
+    pub(super) fn name_words(&self, lang: Lang) -> Words {
+        let mut words = self.words.clone();
+        if self.chip.is_some() && words.value.is_some() {
+            words.bold.clear();
+        }
+        // A bare number would read as the candidate's own term.
+        if self.chip.is_some() && matches!(self.name.label.kind, Kind::RequestVote | Kind::RequestPreVote) {
+            words.plain = fill(PeerWords::of(lang).with_last, &[("kind", &words.plain)]);
+        }
+        words
     }
 
     /// Returns the message's name, such as `accept blue`.
@@ -308,6 +316,16 @@ impl ArrowMaker<'_> {
         Some(Words::new(plain, vote.leader))
     }
 
+    /// Under ZooKeeper, a request and its answer have their client's colour, even if another client has sent the same.
+    fn value(&self, trace: &TraceView) -> Option<DrawnValue> {
+        let colors = &self.chart.colors;
+        let value = DrawnValue::of_message(&trace.content, colors)?;
+        match [trace.name.from, trace.name.to].into_iter().find(|node| node.is_client()) {
+            Some(client) => Some(DrawnValue::of_request(client, &value.name, colors)),
+            None => Some(value),
+        }
+    }
+
     fn words(&self, trace: &TraceView, is_reply: bool, sender: Option<&EventView>) -> Words {
         if let Some(words) = self.vote_words(&trace.content) {
             return words;
@@ -326,7 +344,7 @@ impl ArrowMaker<'_> {
             }
             None => kind_name(label.kind, lang),
         };
-        match DrawnValue::of_message(&trace.content, &self.chart.colors) {
+        match self.value(trace) {
             Some(value) if trace.content.reported.is_some() => {
                 Words::naming(&fill(FlowWords::of(lang).reports, &[("kind", &name)]), value, lang)
             }

@@ -14,7 +14,7 @@ use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle};
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::node_list;
-use paxos_engine::sim::LossCause;
+use paxos_engine::sim::{Command, LossCause};
 use paxos_session::edits::Ghost;
 use paxos_session::why::{Chain, Fact, Link, Mishap};
 
@@ -174,7 +174,12 @@ impl Layout {
             let aside = if way.stop.is_some() { CROSS_RADIUS + NUMBER_RADIUS + 3.0 } else { 0.0 };
             return [aside, -aside - 1.0, aside + apart].map(|by| frame.point(along + by, across)).into();
         }
-        let Some((step, lane)) = self.chart.step_of(link.step.event).zip(self.chart.find_lane(link.step.node)) else {
+        let node = match link.step.fact {
+            Fact::Cut { command: Command::Isolate(node), .. } => node,
+            _ => link.step.node,
+        };
+        let lane = self.chart.find_lane(node).or(self.chart.find_lane(link.step.node));
+        let Some((step, lane)) = self.chart.step_of(link.step.event).zip(lane) else {
             return Vec::new();
         };
         let has_sign = |item: &Item| item.step == step && matches!(item.kind, ItemKind::Voter(_) | ItemKind::Grip(_));

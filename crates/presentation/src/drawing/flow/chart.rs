@@ -245,6 +245,8 @@ impl Chart {
                 steps.extend([arrow.sent].into_iter().chain(arrow.arrival_step()));
             } else {
                 arrow.weight = Weight::Routine;
+                // Without room, the signs of edits would lie on each other.
+                arrow.is_folded = arrow.line.is_some();
             }
         }
         let last = self.last_step();
@@ -354,8 +356,7 @@ impl Chart {
             all.push(OutcomeMark::of_failure(step, own_lane(), label.text));
         }
         for (slot, vote) in &event.newly_chosen {
-            // A value without a colour is the protocol's own, such as a no-op.
-            let Some(value) = super::ribbons::requested(&vote.value, &self.colors) else { continue };
+            let Some(value) = self.requested(&vote.value, step) else { continue };
             let keeps_log = self.protocol.keeps_log();
             let is_again = chosen.iter().any(|(known, value)| known == slot && *value == vote.value);
             if is_again && keeps_log {
@@ -386,6 +387,19 @@ impl Chart {
         all
     }
 
+    /// Returns what a user has asked for, and `None` for the protocol's own values, such as no-ops and sessions.
+    fn requested(&self, value: &Value, step: usize) -> Option<DrawnValue> {
+        if !self.protocol.keeps_tree() {
+            return super::ribbons::requested(value, &self.colors);
+        }
+        // A transaction reads differently from the request that it comes from.
+        let (client, _) = value.command_number()?;
+        let has_asked = self.ribbons.lanes[self.find_lane(client)?].waits.iter().any(|(steps, _)| steps.start < step);
+        let drawn = DrawnValue::new(value, &self.colors);
+        let is_of_session = ["createSession", "closeSession"].iter().any(|it| drawn.name.as_str().starts_with(it));
+        (has_asked && !is_of_session).then_some(drawn)
+    }
+
     /// A command that acts on a message shows in that message's arrow instead.
     fn pin(&self, it: &RunCommand<'_>, events: &[Rc<EventView>], options: &ChartOptions) -> Option<Pin> {
         let words = FlowWords::of(self.lang);
@@ -413,7 +427,7 @@ impl Chart {
                     true => words.send,
                     false => words.propose,
                 };
-                Words::naming(verb, DrawnValue::new(value, &self.colors), self.lang)
+                Words::naming(verb, DrawnValue::of_request(*node, value, &self.colors), self.lang)
             }
             command if command.awaited().is_some() => {
                 // While the rest is hidden, the message may still come.

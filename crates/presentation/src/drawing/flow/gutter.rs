@@ -101,7 +101,7 @@ impl Layout {
         let text = StageText::new(start, format!("{verb}{name}"), 12.0, Emphasis::Dim);
         Some(StageText {
             bold_from: Some(verb.len()),
-            ..text.naming(Some(DrawnValue::new(request, &self.chart.colors)))
+            ..text.naming(Some(DrawnValue::of_request(node.id, request, &self.chart.colors)))
         })
     }
 

@@ -26,6 +26,8 @@ const MAX_DRIFT: f64 = 230.0;
 /// The most room for the command of an entry on a ribbon.
 const MAX_COMMAND_WIDTH: f64 = 52.0;
 const MAX_SHORTENING: f64 = 5.0;
+/// A place that is scrolled into view has this share of the screen before it.
+const REVEALED_SHARE: f64 = 0.35;
 pub(super) const CROSS_RADIUS: f64 = 9.0;
 
 /// How much room labels get, from most to least. A run that fits at none scrolls at the first.
@@ -128,6 +130,17 @@ impl Layout {
         if whole.scrolls() { Self::new(whole.chart.condensed(chain), whole.frame) } else { whole }
     }
 
+    /// Whether one screen has room for all steps of a chain. The rows of its znodes need the whole run.
+    pub fn holds_chain(&self, chain: &Chain) -> bool {
+        if !self.chart.znode_rows.is_empty() {
+            return !self.scrolls();
+        }
+        let steps = chain.links.iter().filter_map(|link| self.chart.step_of(link.step.event));
+        let Some((first, last)) = steps.clone().min().zip(steps.max()) else { return true };
+        let room = self.frame.length - self.frame.gutter - self.frame.tail;
+        !self.scrolls() || self.scale.steps[last] - self.scale.steps[first] <= REVEALED_SHARE * room
+    }
+
     /// Lays out another chart on this layout's scale. Its phases fold as they do here.
     pub fn frozen(&self, mut chart: Chart) -> Self {
         let folded = self.chart.phases.iter().filter(|phase| phase.hidden.is_some());
@@ -173,7 +186,7 @@ impl Layout {
         let Frame { gutter, tail, .. } = self.frame;
         match (offset + gutter..=offset + seen - tail).contains(&place) {
             true => offset,
-            false => (place - gutter - (seen - gutter) * 0.35).min(self.length - seen).max(0.0).floor(),
+            false => (place - gutter - (seen - gutter) * REVEALED_SHARE).min(self.length - seen).max(0.0).floor(),
         }
     }
 

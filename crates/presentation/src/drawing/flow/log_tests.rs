@@ -2,6 +2,7 @@
 
 use super::marks::Look;
 use super::phases::PhaseKind::{self, *};
+use super::ribbons::Ribbon;
 use super::tags::TagKind;
 use super::tests::{SIZES, assert_tidy, chart, layout};
 use super::{Chart, Frame, Layout, Target, Tense};
@@ -12,6 +13,7 @@ use crate::i18n::Lang;
 use paxos_engine::node::Kind;
 use paxos_session::Session;
 use paxos_session::chaos::{ChaosConfig, run};
+use paxos_session::history::value_colors::Hue;
 use paxos_session::scenario::parse;
 use paxos_session::why::{Chain, Chains, Fact};
 
@@ -56,14 +58,22 @@ fn no_label_touches_another_in_random_runs() {
 }
 
 #[test]
-fn the_phases_follow_each_other_without_a_gap() {
+fn the_phases_have_no_gap_and_agree_with_the_ribbons() {
     for (name, session) in random_runs() {
         let chart = chart(&session, Lang::En);
         let borders = chart.phases.windows(2).all(|pair| pair[0].steps.end == pair[1].steps.start);
         assert!(borders && chart.phases[0].steps.start == 0, "{name}: {:?}", chart.phases);
-        let leads = chart.ribbons.lanes.iter().any(|it| it.spans.last().is_some_and(|span| span.look == Look::Leader));
-        let changes_last = chart.ribbons.changes_at(chart.last_step());
-        assert!(changes_last || leads == (kinds(&chart).pop() == Some(Leading)), "{name}: {:?}", chart.phases);
+        for phase in &chart.phases {
+            let leads = |ribbon: &Ribbon, step: usize| {
+                ribbon.spans.iter().rfind(|span| span.step <= step).is_some_and(|span| span.look == Look::Leader)
+            };
+            let has_leader = |step: usize| chart.ribbons.lanes.iter().any(|ribbon| leads(ribbon, step));
+            match phase.kind {
+                Leading => assert!(phase.steps.clone().all(has_leader), "{name}: {phase:?}"),
+                NoLeader => assert!(!phase.steps.clone().any(has_leader), "{name}: {phase:?}"),
+                Election | Discovery | Synchronization => {}
+            }
+        }
     }
 }
 
@@ -150,6 +160,18 @@ fn a_session_expires_before_its_client_knows_and_that_fires_the_watch() {
     let [watch] = &chart.ribbons.lanes.iter().flat_map(|it| &it.watches).collect::<Vec<_>>()[..] else { panic!() };
     assert_eq!((watch.client, watch.path.as_str()), (chart.lanes[1], "/lock"));
     assert!((spans[3].step..spans[4].step).contains(&watch.steps.end));
+}
+
+#[test]
+fn a_write_to_a_tree_has_the_colour_of_its_client() {
+    let chart = charted(&LOCK.replace("/lock c2", "/lock c1"));
+    let [first, second] = [0, 1].map(|lane| Some(Hue::of_client(chart.lanes[lane])));
+    let entries = chart.ribbons.lanes[2].insets.iter().filter_map(|inset| inset.entry.as_ref());
+    let locks = entries.filter(|entry| entry.command.starts_with("create /lock"));
+    assert_eq!(locks.map(|entry| entry.value.as_ref()?.hue).collect::<Vec<_>>(), [first, second]);
+    let commits: Vec<_> = chart.outcomes.iter().map(|outcome| outcome.value.as_ref()?.hue).collect();
+    assert_eq!(commits, [first, second]);
+    assert_eq!(chart.ribbons.lanes[1].waits.last().map(|(_, request)| request.hue), Some(second));
 }
 
 #[test]

@@ -9,6 +9,7 @@ use super::tags::{Claim, Tag, TagKind, fans, row_needs};
 use super::words::{Block, Words};
 use crate::drawing::area::Area;
 use crate::drawing::points::{Point, Segment};
+use crate::i18n::Lang;
 use crate::i18n::flow::FlowWords;
 use paxos_engine::node::Kind;
 
@@ -30,8 +31,8 @@ pub(super) fn sit_on_arrows(chart: &Chart, frame: &Frame) -> bool {
 }
 
 /// Returns the words of a request's name, and the size of the whole name.
-fn name_of(arrow: &Arrow, frame: &Frame) -> (Block, Point) {
-    let block = frame.block(&arrow.name_words(), frame.gap() - 10.0);
+fn name_of(arrow: &Arrow, frame: &Frame, lang: Lang) -> (Block, Point) {
+    let block = frame.block(&arrow.name_words(lang), frame.gap() - 10.0);
     let chip = arrow.chip.as_ref().map_or(0.0, |chip| chip.small_width());
     let size = match frame.is_vertical {
         true if chip > 0.0 => Point::new(block.width.max(chip) + 6.0, block.height + CHIP_HEIGHT + 6.0),
@@ -41,13 +42,14 @@ fn name_of(arrow: &Arrow, frame: &Frame) -> (Block, Point) {
     (block, size)
 }
 
-/// Returns the fans that get a name. A node that repeats its vote gets none, nor one that repeats a bare word.
+/// Returns the fans that get a name. A node that repeats its vote, its request or a bare word gets none.
 fn named_fans(chart: &Chart) -> Vec<(usize, &Arrow)> {
     let mut earlier: Vec<Vec<&Arrow>> = vec![Vec::new(); chart.lanes.len()];
     let mut named = Vec::new();
     for (index, arrow) in fans(chart) {
         let is_bare = arrow.chip.is_none() && arrow.words.value.is_none();
-        let memory = if is_bare { 3 } else { usize::from(arrow.name.label.kind == Kind::Notification) };
+        let may_repeat = arrow.name.label.kind == Kind::Notification || arrow.name.from.is_client();
+        let memory = if is_bare { 3 } else { usize::from(may_repeat) };
         let mut recent = earlier[arrow.from].iter().rev().take(memory);
         if !recent.any(|other| other.words == arrow.words && other.chip == arrow.chip) {
             named.push((index, arrow));
@@ -79,7 +81,7 @@ pub(super) fn name_needs(chart: &Chart, frame: &Frame) -> Vec<Need> {
     let share = if !frame.is_vertical && frame.gap() >= TWO_NAMES { 0.6 } else { 1.0 };
     let mut gaps: Vec<Vec<Claim>> = chart.lanes.iter().map(|_| Vec::new()).collect();
     for (index, arrow) in named_fans(chart) {
-        let length = share * frame.split(name_of(arrow, frame).1).0 - 8.0;
+        let length = share * frame.split(name_of(arrow, frame, chart.lang).1).0 - 8.0;
         if let Some(gap) = gaps_of(arrow, fan_of(chart, index).len() == 1).first() {
             gaps[*gap].push(Claim { step: arrow.sent, length });
         }
@@ -151,7 +153,7 @@ impl<'a> Namer<'a> {
     fn name_fan(&mut self, first: usize) {
         let Layout { chart, frame, .. } = self.layout;
         let arrow = &chart.arrows[first];
-        let (block, size) = name_of(arrow, frame);
+        let (block, size) = name_of(arrow, frame, chart.lang);
         if block.is_empty() {
             return;
         }
@@ -202,7 +204,9 @@ impl<'a> Namer<'a> {
         let arrows = &self.layout.chart.arrows;
         let mut tries: Vec<(&Arrow, usize)> = Vec::new();
         let is_named = |arrow: &Arrow| {
-            (arrow.weight == Weight::Reply || reports_vote(arrow)) && arrow.arrival_step().is_some() && !arrow.has_flag
+            // A client's line says what the answer is.
+            let is_reply = arrow.weight == Weight::Reply && !arrow.name.to.is_client();
+            (is_reply || reports_vote(arrow)) && arrow.arrival_step().is_some() && !arrow.has_flag
         };
         for (index, arrow) in arrows.iter().enumerate().filter(|(_, arrow)| is_named(arrow)) {
             let is_alike = |other: &Arrow| {

@@ -9,10 +9,10 @@ use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::path;
 use crate::drawing::entry::DrawnEntry;
 use crate::drawing::hues::DrawnValue;
-use crate::drawing::palette::client_color_index;
 use crate::drawing::points::{Point, Segment};
 use crate::drawing::stage::figure::{Emphasis, Figure, StageText, circle, cross, sign};
 use paxos_engine::node::NodeId;
+use paxos_session::history::value_colors::Hue;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -85,7 +85,7 @@ impl Sheet {
 }
 
 pub(super) fn client_paint(client: NodeId) -> Paint {
-    Paint::Owner(client_color_index(client))
+    Paint::Owner(Hue::of_client(client))
 }
 
 pub(super) fn line(from: Point, to: Point) -> String {

@@ -78,9 +78,10 @@ pub(super) fn phases(chart: &Chart) -> Vec<Phase> {
     let mut attempts: Vec<Vec<(usize, PhaseKind)>> = vec![Vec::new(); chart.lanes.len()];
     for (step, lane, kind) in changes {
         let attempt = &mut attempts[lane];
-        attempt.retain(|(_, earlier)| *earlier <= kind && kind != PhaseKind::NoLeader);
-        if attempt.last().is_some_and(|(_, last)| *last == kind) {
-            continue;
+        match attempt.last() {
+            Some((_, last)) if *last == kind => continue,
+            Some((_, last)) if *last > kind || *last == PhaseKind::NoLeader => attempt.clear(),
+            _ => {}
         }
         attempt.push((step, kind));
         let (since, current, _) = starts[starts.len() - 1];
@@ -217,7 +218,8 @@ impl Chart {
 
     fn phase_result(&self, phase: &Phase) -> String {
         let words = PhaseWords::of(self.lang);
-        let text = match phase.kind {
+        let text = match phase.last_kind {
+            _ if phase.kind == PhaseKind::Election => words.wins,
             PhaseKind::Discovery => words.accepts_epoch,
             PhaseKind::Synchronization => words.has_history,
             _ => words.wins,

@@ -101,7 +101,7 @@ pub(crate) struct Ribbons {
 
 /// Returns the requested value that `value` is or contains.
 pub(super) fn requested(value: &Value, colors: &ValueColors) -> Option<DrawnValue> {
-    let drawn = Some(DrawnValue::new(value, colors)).filter(|drawn| drawn.hue.is_some());
+    let drawn = Some(DrawnValue::new(value, colors)).filter(|drawn| colors.of(drawn.name.as_str()).is_some());
     drawn
         .or_else(|| value.as_str().starts_with('{').then(|| DrawnValue::of_data(&Data::new(value.as_str()), colors))?)
 }
@@ -141,10 +141,10 @@ impl Ribbons {
             // A struck entry says enough.
             let note = note(chart, step, event).filter(|_| struck.is_empty());
             ribbon.insets.extend(struck.into_iter().chain(cells(chart, step, event)).chain(note));
-            if let (EventKind::Proposed(value), true) = (&event.what, event.node.is_some_and(|node| node.is_client()))
-                && !is_refused_request(event)
+            if let EventKind::Proposed(value) = &event.what
+                && let Some(client) = event.node.filter(|node| node.is_client() && !is_refused_request(event))
             {
-                ribbon.waits.push((step..chart.last_step(), DrawnValue::new(value, &chart.colors)));
+                ribbon.waits.push((step..chart.last_step(), DrawnValue::of_request(client, value, &chart.colors)));
             }
         }
         for (event, client) in history.answer_events() {
@@ -188,7 +188,7 @@ impl Ribbon {
         let mut is_write = false;
         for (steps, request) in self.waits.iter_mut().filter(|(steps, _)| steps.contains(&step)) {
             steps.end = step;
-            is_requested |= request.hue.is_some();
+            is_requested |= chart.colors.of(request.name.as_str()).is_some();
             is_write |= request.name.as_str().contains('=');
         }
         // The write of a key returns the old value, which would look like a stale read.
@@ -258,7 +258,10 @@ pub(super) fn stored_entries(chart: &Chart, event: &EventView) -> Vec<(Slot, Dra
     for write in event.written.iter().filter(|_| chart.protocol.keeps_log()) {
         match write {
             WrittenView::Voted(slot, vote) => all.push((slot.unwrap_or(0), drawn(&vote.ballot, &vote.value))),
-            WrittenView::Logged(zxid, value) => all.push((zxid.counter.into(), drawn(zxid, value))),
+            WrittenView::Logged(zxid, operation) => {
+                let command = with_running!(chart.protocol, P => P::logged_command(event, operation));
+                all.push((zxid.counter.into(), drawn(zxid, command.as_ref().unwrap_or(operation))));
+            }
             WrittenView::Entries(first, entries) => {
                 all.extend((*first..).zip(entries).map(|(slot, (term, value))| (slot, drawn(term, value))))
             }

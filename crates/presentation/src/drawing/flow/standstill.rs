@@ -23,20 +23,21 @@ impl Layout {
             Fact::Waits { shortage, .. } => shortage.as_ref().map_or(words.no_answer.to_owned(), lacking),
             _ => return,
         };
-        let Some((step, row)) = chart.step_of(outcome.event).zip(frame.rows.near.last()) else { return };
-        if frame.is_vertical {
-            return;
-        }
+        let margin = if frame.is_vertical { &frame.rows.far } else { &frame.rows.near };
+        let Some((step, row)) = chart.step_of(outcome.event).zip(margin.last()) else { return };
         let place = self.scale.steps[step];
-        let ends = [row.middle, frame.lanes[frame.lanes.len() - 1]].map(|across| frame.point(place, across));
-        sheet.add(Depth::Ground, Brush::line(Paint::Ink, 1.25).dashed("4 4"), None, &line(ends[0], ends[1]));
-        sheet.add(
-            Depth::Signs,
-            Brush::shape(Paint::Panel, Paint::Ink, 1.5).named("flow-standstill"),
-            None,
-            &sign(ends[0], DIAMOND),
-        );
-        self.write_beside(&Words::new("", text), ends[0], Paint::Ink, sheet);
+        let farthest = if frame.is_vertical { frame.lanes[0] } else { frame.lanes[frame.lanes.len() - 1] };
+        let [mark, end] = [row.middle, farthest].map(|across| frame.point(place, across));
+        let outline = Brush::shape(Paint::Panel, Paint::Ink, 1.5).named("flow-standstill");
+        sheet.add(Depth::Ground, Brush::line(Paint::Ink, 1.25).dashed("4 4"), None, &line(mark, end));
+        sheet.add(Depth::Signs, outline, None, &sign(mark, DIAMOND));
+        if frame.is_vertical {
+            // A narrow ribbon has no room for a reason, which the steps give instead.
+            let block = Words::new(text, "").stacked(frame.font, row.size - 4.0);
+            let area = frame.area(place + 10.0, block.height, row.middle, row.size);
+            return sheet.texts.extend(block.texts(area, None, None));
+        }
+        self.write_beside(&Words::new("", text), mark, Paint::Ink, sheet);
         for lane in (0..chart.lanes.len()).filter(|lane| !chart.lanes[*lane].is_client()) {
             if let Some(reason) = self.absence(lane, step) {
                 self.write_beside(&Words::new("", reason), frame.point(place, frame.lanes[lane]), Paint::Bad, sheet);

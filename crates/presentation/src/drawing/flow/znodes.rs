@@ -73,15 +73,20 @@ impl Layout {
                 let from = scale.steps[znode.steps.start];
                 let to = scale.steps.get(znode.steps.end).copied().unwrap_or(self.end());
                 let area = frame.area(from, (to - from - 2.0).max(2.0), row.middle, row.size - 4.0);
-                let outline = Brush::shape(Paint::Panel, znode.owner.map_or(Paint::Dim, client_paint), 2.0);
-                sheet.add(Depth::Labels, outline.named("flow-znode"), None, &area.rounded_path(4.0));
+                let paint = znode.owner.map_or(Paint::Dim, client_paint);
+                sheet.add(
+                    Depth::Labels,
+                    Brush::shape(paint, paint, 1.0).named("flow-znode"),
+                    None,
+                    &area.rounded_path(4.0),
+                );
                 let forms = match znode.owner {
                     Some(owner) => vec![Words::new(words.ephemeral, owner), Words::new("", owner)],
                     None => vec![Words::new(words.exists, "")],
                 };
                 let mut blocks = forms.iter().map(|words| words.line(frame.font));
                 if let Some(block) = blocks.find(|block| block.width + 10.0 <= 2.0 * area.half_width) {
-                    sheet.texts.extend(block.texts(area, Some(6.0), None));
+                    sheet.texts.extend(block.texts(area, Some(6.0), None).map(|text| text.painted(Paint::OnFill)));
                 }
             }
         }

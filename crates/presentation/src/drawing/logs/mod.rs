@@ -12,7 +12,7 @@ mod tests;
 pub use overwrites::Overwrite;
 pub(super) use overwrites::overwrites;
 pub(super) use panel::Grid;
-pub use steps::{MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend};
+pub use steps::{MAX_SERVERS_IN_COLUMN, MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend};
 
 use super::entry::{DrawnEntry, EntryState};
 use super::stage::protocol::{EntryIds, entry_id, entry_ids};

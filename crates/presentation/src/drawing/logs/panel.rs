@@ -4,7 +4,7 @@
 use super::{Column, Logs};
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Opacity, Paint};
-use crate::drawing::draw::text_width;
+use crate::drawing::draw::{path, text_width};
 use crate::drawing::entry::{DrawnEntry, EntryState, FULL_SIZE, MIN_TWO_LINE_HEIGHT, SMALL_SIZE};
 use crate::drawing::points::Point;
 use crate::drawing::stage::figure::{Emphasis, Figure, MIN_FONT_SIZE, StageText};
@@ -66,6 +66,15 @@ impl Logs {
         }
         fit.draw_numbers(&mut figure, lang);
         (figure, fit.end())
+    }
+
+    /// Returns the place along the grid at which one server's log ends.
+    pub(super) fn end_of(&self, grid: &Grid<'_>, server: usize) -> f64 {
+        let fit = self.fit(grid);
+        let is_filled =
+            |column: &Column| column.places[server].entry.is_some() || column.places[server].struck.is_some();
+        let last = fit.columns().into_iter().rfind(|(_, column)| is_filled(column));
+        last.map_or(fit.columns_start() - GAP, |(start, column)| start + fit.column_length(column))
     }
 
     fn fit<'a>(&'a self, grid: &'a Grid<'a>) -> Fit<'a> {
@@ -231,6 +240,9 @@ impl Fit<'_> {
             let named = fill(LogPanelWords::of(lang).first_slot, &[("slot", &column.slot)]);
             let has_room = index == 0 && text_width(&named, MIN_FONT_SIZE) <= length + 12.0;
             let text = if has_room { named } else { column.slot.to_string() };
+            if column.is_double() {
+                figure.add(Brush::line(Paint::Edge, 1.0), bracket(start, length, y, text_width(&text, MIN_FONT_SIZE)));
+            }
             figure.texts.push(note(Point::new(start + length / 2.0, y), text));
         }
     }
@@ -244,6 +256,17 @@ fn is_rival(column: &Column, server: usize) -> bool {
 
 fn has_conflict(column: &Column) -> bool {
     (0..column.places.len()).any(|server| is_rival(column, server))
+}
+
+/// Returns a bracket over both halves of a slot, with a gap for its number.
+fn bracket(start: f64, length: f64, y: f64, number_width: f64) -> String {
+    let middle = start + length / 2.0;
+    let half = |side: f64| {
+        let outer = middle + side * (length / 2.0 - 1.0);
+        let inner = middle + side * (number_width / 2.0 + 4.0);
+        path(&[Point::new(outer, y + 4.0), Point::new(outer, y), Point::new(inner, y)], false)
+    };
+    half(-1.0) + &half(1.0)
 }
 
 fn note(at: Point, text: String) -> StageText {

@@ -5,6 +5,7 @@ use super::panel::NOTE_HEIGHT;
 use super::{Cluster, Grid, Logs, Place};
 use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Paint};
+use crate::drawing::draw::text_width;
 use crate::drawing::entry::{DrawnEntry, FULL_SIZE, SMALL_SIZE};
 use crate::drawing::hues::DrawnValue;
 use crate::drawing::points::Point;
@@ -18,8 +19,10 @@ use paxos_session::history::value_colors::ValueColors;
 use paxos_session::why::{Chain, Entry, Fact, MAX_CHAIN_STEPS, Objection, Step};
 use paxos_session::{NodeView, RunHistory, View};
 
-/// A narrower figure has its steps in two rows, with small entries.
+/// A narrower figure has small entries. Its steps run down, or stand in two rows if it is too low for that.
 pub const MIN_LEVEL_STRIP_WIDTH: f64 = 560.0;
+/// The steps of a larger cluster are too high to run down a phone.
+pub const MAX_SERVERS_IN_COLUMN: u8 = 5;
 /// The room for the names and for four small entries.
 pub const SMALL_LOGS_WIDTH: f64 = 146.0;
 /// A larger cluster's logs would leave the sentences no room.
@@ -35,6 +38,8 @@ pub struct StepLogs {
     protocol: ProtocolName,
     cluster: Cluster,
     logs: Logs,
+    /// The servers that vote for another one at this step.
+    voters: Vec<NodeId>,
 }
 
 impl StepLogs {
@@ -62,7 +67,7 @@ impl StepLogs {
             lost.extend(between(history, protocol, &before, &cluster));
             let Some(mut logs) = Logs::new(protocol, &cluster, &lost, &colors) else { return Vec::new() };
             logs.mark_deciding(&link.step, &colors);
-            steps.push(Self { protocol, cluster, logs });
+            steps.push(Self { protocol, cluster, logs, voters: voters(&link.step) });
         }
         steps
     }
@@ -86,7 +91,17 @@ impl StepLogs {
         let length = width - NAMES_WIDTH - MARGIN;
         let grid =
             Grid { start: NAMES_WIDTH, length, rows: &rows, breadth, is_vertical: false, has_numbers, has_note: false };
-        let (mut figure, end) = self.logs.draw(&grid, lang);
+        let (mut figure, mut end) = self.logs.draw(&grid, lang);
+        let word = LogPanelWords::of(lang).votes;
+        for voter in &self.voters {
+            let start = self.logs.end_of(&grid, voter.index()) + 2.0 * MARGIN;
+            let word_end = start + text_width(word, MIN_FONT_SIZE);
+            if word_end <= width - MARGIN {
+                let at = Point::new(start, rows[voter.index()]);
+                figure.texts.push(StageText::new(at, word.to_owned(), MIN_FONT_SIZE, Emphasis::Dim).left_aligned());
+                end = end.max(word_end);
+            }
+        }
         for (node, row) in self.cluster.nodes.iter().zip(&rows) {
             self.draw_name(&mut figure, node, Point::new(NAMES_WIDTH / 2.0 - 2.0, *row));
         }
@@ -115,6 +130,14 @@ pub fn legend(protocol: ProtocolName, lang: Lang) -> &'static str {
         EntryIds::Ballots => words.ballots,
         EntryIds::Terms => words.terms,
         EntryIds::Zxids => words.zxids,
+    }
+}
+
+fn voters(step: &Step) -> Vec<NodeId> {
+    match &step.fact {
+        Fact::Elected { voters, .. } => voters.iter().copied().filter(|voter| *voter != step.node).collect(),
+        Fact::Prefers { .. } | Fact::Grants(_) | Fact::GrantsDespite { .. } => vec![step.node],
+        _ => Vec::new(),
     }
 }
 

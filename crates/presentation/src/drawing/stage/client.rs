@@ -7,8 +7,8 @@ use crate::drawing::area::Area;
 use crate::drawing::brush::{Brush, Opacity, Paint};
 use crate::drawing::draw::path;
 use crate::drawing::hues::DrawnValue;
-use crate::drawing::palette::client_color_index;
 use paxos_engine::node::NodeId;
+use paxos_session::history::value_colors::Hue;
 
 const LINE_HEIGHT: f64 = 14.0;
 
@@ -68,7 +68,7 @@ pub(super) fn place_caption(
 
 /// Draws a client around the origin. A client that owns data has the colour of that data.
 pub(super) fn draw(figure: &mut Figure, id: NodeId, radius: f64, is_up: bool, owns: bool) {
-    let edge = if owns { Paint::Owner(client_color_index(id)) } else { Paint::Ink };
+    let edge = if owns { Paint::Owner(Hue::of_client(id)) } else { Paint::Ink };
     let (brush, name) = match is_up {
         true => (Brush::shape(Paint::Memory, edge, 2.0), Paint::Ink),
         false => (Brush::shape(Paint::Ground, Paint::Edge, 1.5).dashed("4 5"), Paint::Dim),

@@ -2,9 +2,11 @@
 
 mod clients;
 mod heading;
+mod remedy;
 mod rule;
 
 pub use heading::Heading;
+pub use remedy::Remedy;
 pub use rule::Rule;
 
 use crate::drawing::stage::message::kind_name;

@@ -319,7 +319,7 @@ impl<P: Viewable> AnyTimeline for TrackedTimeline<P> {
     }
 
     fn value_colors(&self) -> &ValueColors {
-        self.colors.get_or_init(|| ValueColors::of_entries(self.timeline.script()))
+        self.colors.get_or_init(|| ValueColors::of_entries(P::NAME, self.timeline.script()))
     }
 
     fn sites(&self) -> &[Site] {

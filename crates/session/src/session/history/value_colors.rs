@@ -4,10 +4,13 @@
 //! the colour of an earlier one, and the two runs of a comparison, which share their commands, use the same colours.
 //! Colours repeat in a long run, so there is one exception: a value changes its colour if a rival chosen in its slot
 //! has it.
+//!
+//! What matters about a tree is who owns a znode, so there a colour stands for a client, and for all that it sends.
 
 use crate::session::EntryView;
-use paxos_engine::node::{Slot, Value};
+use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_engine::sim::{Command, ScriptAction, ScriptEntry};
+use paxos_engine::specs::ProtocolName;
 use std::rc::Rc;
 
 pub const FAMILIES: usize = 11;
@@ -42,19 +45,42 @@ impl Hue {
     pub fn named(value: &str) -> Option<Self> {
         named_family(value).map(|family| Self { family, shade: 0 })
     }
+
+    pub fn of_client(client: NodeId) -> Self {
+        free_hue(client.index())
+    }
 }
 
 /// The proposed values, sorted, with their colours. Cheap to clone.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct ValueColors(Rc<Vec<(Value, Hue)>>);
+pub struct ValueColors {
+    values: Rc<Vec<(Value, Hue)>>,
+    is_by_client: bool,
+}
 
 impl ValueColors {
-    pub(in crate::session) fn of_entries(entries: &[ScriptEntry]) -> Self {
+    pub(in crate::session) fn of_entries(protocol: ProtocolName, entries: &[ScriptEntry]) -> Self {
+        if protocol.keeps_tree() {
+            return Self::by_client(entries);
+        }
         Self::assign(entries.iter().filter_map(|entry| match &entry.act {
             ScriptAction::Command(Command::Propose { value, .. }) => Some(value.clone()),
             ScriptAction::Command(Command::Alter(_)) => Value::new(Value::FORGED).ok(),
             _ => None,
         }))
+    }
+
+    /// Gives each request the colour of the first client that sends it.
+    fn by_client(entries: &[ScriptEntry]) -> Self {
+        let mut all: Vec<(Value, Hue)> = Vec::new();
+        for entry in entries {
+            if let ScriptAction::Command(Command::Propose { node, value, .. }) = &entry.act
+                && let Err(index) = all.binary_search_by(|(known, _)| known.cmp(value))
+            {
+                all.insert(index, (value.clone(), Hue::of_client(*node)));
+            }
+        }
+        Self { values: Rc::new(all), is_by_client: true }
     }
 
     /// Gives each new value the least used colour, preferring the family that the value names.
@@ -70,11 +96,14 @@ impl ValueColors {
                 all.insert(index, (value, hue));
             }
         }
-        Self(Rc::new(all))
+        Self { values: Rc::new(all), is_by_client: false }
     }
 
     /// Returns colours in which the values chosen in one slot all differ.
     pub(in crate::session) fn separating<'a>(&self, chosen: impl Iterator<Item = (Slot, &'a Value)>) -> Self {
+        if self.is_by_client {
+            return self.clone();
+        }
         let index_of = |value: &Value| {
             self.index(value.as_str()).or_else(|| match EntryView::from_value(value)? {
                 EntryView::Command { operation, .. } => self.index(operation.as_str()),
@@ -85,13 +114,13 @@ impl ValueColors {
             chosen.filter_map(|(slot, value)| Some((slot, index_of(value)?))).collect();
         chosen.sort_unstable();
         chosen.dedup();
-        let mut rivals = vec![Vec::new(); self.0.len()];
+        let mut rivals = vec![Vec::new(); self.values.len()];
         for slot in chosen.chunk_by(|one, other| one.0 == other.0) {
             for (_, index) in slot {
                 rivals[*index].extend(slot.iter().map(|(_, other)| *other).filter(|other| other != index));
             }
         }
-        let mut all = self.0.to_vec();
+        let mut all = self.values.to_vec();
         for (index, rivals) in rivals.iter().enumerate() {
             let taken: Vec<Hue> = rivals.iter().map(|rival: &usize| all[*rival].1).collect();
             let likeness = |hue: &Hue| (taken.contains(hue), taken.iter().any(|other| other.family == hue.family));
@@ -101,22 +130,31 @@ impl ValueColors {
                 all[index].1 = hue;
             }
         }
-        Self(Rc::new(all))
+        Self { values: Rc::new(all), is_by_client: false }
     }
 
     /// Returns a value's colour. Values that were never proposed, such as no-ops, have none.
     pub fn of(&self, value: &str) -> Option<Hue> {
-        self.index(value).map(|index| self.0[index].1)
+        self.index(value).map(|index| self.values[index].1)
+    }
+
+    /// Returns the colour of a value that this client has sent.
+    pub fn of_request(&self, client: NodeId, value: &str) -> Option<Hue> {
+        if self.is_by_client && client.is_client() { Some(Hue::of_client(client)) } else { self.of(value) }
     }
 
     fn index(&self, value: &str) -> Option<usize> {
-        self.0.binary_search_by(|(known, _)| known.as_str().cmp(value)).ok()
+        self.values.binary_search_by(|(known, _)| known.as_str().cmp(value)).ok()
     }
 }
 
 /// Returns the colours that any value may take, the most distinct first.
 fn free_hues() -> impl Iterator<Item = Hue> {
-    (0..FREE_FAMILIES * SHADES).map(|n| Hue { family: n % FREE_FAMILIES, shade: n / FREE_FAMILIES })
+    (0..FREE_FAMILIES * SHADES).map(free_hue)
+}
+
+fn free_hue(number: usize) -> Hue {
+    Hue { family: number % FREE_FAMILIES, shade: number / FREE_FAMILIES % SHADES }
 }
 
 /// Returns the family that the value's last word names, as in `blue`, `x=Blue` or `蓝色`.

@@ -104,6 +104,11 @@ pub(crate) trait Marks {
         None
     }
 
+    /// Returns an operation that an event logs together with its client, which the write to the disk leaves out.
+    fn logged_command(_event: &EventView, _operation: &Value) -> Option<Value> {
+        None
+    }
+
     /// Adds to the ribbons what no single event shows. `nodes` are those before the first event.
     fn complete_ribbons(
         _chart: &Chart,

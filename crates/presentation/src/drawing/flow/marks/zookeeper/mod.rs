@@ -11,11 +11,11 @@ use crate::i18n::fill::fill;
 use crate::i18n::naming::condensed;
 use crate::i18n::words::log::LogWords;
 use crate::i18n::words::zookeeper::observed::ClientHistoryWords;
-use paxos_engine::node::NodeId;
+use paxos_engine::node::{NodeId, Value};
 use paxos_protocols::log::KeyValue;
 use paxos_protocols::zab::Zab;
 use paxos_protocols::zookeeper::console::RecipeReport;
-use paxos_protocols::zookeeper::{Connection, Reason, ZooKeeper};
+use paxos_protocols::zookeeper::{BroadcastReason, Connection, Reason, ZooKeeper};
 use paxos_session::{EventView, NodeView, ReasonView, RunHistory};
 use std::rc::Rc;
 
@@ -50,6 +50,16 @@ impl Marks for ZooKeeper {
         }
     }
 
+    fn logged_command(event: &EventView, operation: &Value) -> Option<Value> {
+        use BroadcastReason::{Logs, Proposes, TakesHistory, TakesInformed};
+        event.reasons.iter().find_map(|reason| match reason.broadcast()? {
+            Proposes { txn, .. } | Logs { txn } | TakesHistory { txn } | TakesInformed { txn } => {
+                (txn.command.operation == *operation).then(|| txn.command.value())
+            }
+            _ => None,
+        })
+    }
+
     fn complete_ribbons(
         chart: &Chart,
         history: RunHistory<'_>,
@@ -68,7 +78,10 @@ impl Marks for ZooKeeper {
                 label(text, Tone::Dim, 5)
             }
             Reason::IsTold { event, shown: Some(_) } => label(condensed(event, MAX_VALUE_WIDTH), Tone::Good, 3),
-            Reason::Prints { text: Some(text) } => label(condensed(text.as_str(), MAX_VALUE_WIDTH), Tone::Good, 4),
+            Reason::Prints { text: Some(text) } => {
+                let text = text.as_str().trim_start_matches("KeeperErrorCode = ");
+                label(condensed(text, MAX_VALUE_WIDTH), Tone::Good, 4)
+            }
             Reason::Expires { session } => {
                 let client = session.client()?;
                 label(fill(words.label_expires, &[("client", &client)]), Tone::Bad, 1)
