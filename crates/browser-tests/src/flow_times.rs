@@ -1,10 +1,11 @@
 //! `e2e measure --flow`: how long pointing, a preview, a drag, an edit and its undo block the page, in a short and a
 //! long run.
 
-use crate::measure::open;
+use crate::measure::{open, save_profile, start_profile};
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
+use std::path::Path;
 use std::time::Duration;
 
 const CLUSTER: &str = "paxos 1\nprotocol raft\nnodes 5\nclients 2\nlatency 3..9\ntimeout 100\n";
@@ -45,7 +46,8 @@ const TIME: &str = "
         return [block, whole];
     };
     const point = (turn) => {
-        const arrows = document.querySelector('.flow-past .line-value[stroke-width=\"2\"]:not([opacity])');
+        const copy = document.querySelector('.scrubber input').value > 0 ? '.flow-past' : '.flow-pale';
+        const arrows = document.querySelector(`${copy} .line-value[stroke-width=\"2\"]`);
         const at = arrows.getPointAtLength(arrows.getTotalLength() * (turn * 0.618 % 1));
         return at.matrixTransform(arrows.getScreenCTM());
     };
@@ -88,7 +90,7 @@ const EDITS_PER_ROUND: usize = 6;
 /// The longest block and the whole time of each sample.
 type Samples = Vec<[f64; 2]>;
 
-pub async fn run(page: &Page, url: &str, slow: f64) -> Result<()> {
+pub async fn run(page: &Page, url: &str, slow: f64, profile: Option<&Path>) -> Result<()> {
     let mut samples: [[Samples; INPUTS.len()]; RUNS.len()] = Default::default();
     let mut names = vec![String::new(); RUNS.len()];
     for (index, (text, end)) in (0..ROUNDS).flat_map(|_| RUNS.into_iter().enumerate()) {
@@ -98,12 +100,16 @@ pub async fn run(page: &Page, url: &str, slow: f64) -> Result<()> {
             show(page, text, end).await?,
             if end == "min" { "start" } else { "end" }
         );
+        // The profile is that of the long run, edited near its start.
+        let profile = profile.filter(|_| index == 1);
+        start_profile(page, profile).await?;
         for _ in 0..EDITS_PER_ROUND {
             let times = page.browser.client.execute_async(TIME, vec![]).await?;
             for (all, (key, _)) in samples[index].iter_mut().zip(INPUTS) {
                 all.extend(serde_json::from_value::<Samples>(times[key].clone())?);
             }
         }
+        save_profile(page, profile).await?;
     }
     for (name, of_run) in names.iter().zip(&samples) {
         println!("  {name}");

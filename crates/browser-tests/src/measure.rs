@@ -27,11 +27,11 @@ Without FILE it measures five runs at speed 1: five nodes that choose a value, f
   --long N             plays a log of N commands at full speed, then measures seeking and memory
   --protocol WORD      with --long: multipaxos (default), zab or zookeeper
   --clients N          with --long: the number of clients (1)
-  --profile FILE       with --long: saves a CPU profile of the seeks (build with WASM_NAMES=1 for function names)
+  --profile FILE       with --long or --flow: saves a CPU profile (build with WASM_NAMES=1 for function names)
   --playgrounds        measures start time, memory and frame rate of pages with 1, 3 and 10 playgrounds
   --plan               measures the time that Plan a cluster takes for a 2+2+1 table, for each protocol
   --scripts            measures the time from Test to its verdict, for each script of tests/scripts
-  --flow               measures previews, edits and drags in the flow of a run of 2,000 events
+  --flow               measures pointing, previews, drags, edits and undo in the flow of a short and a long run
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes
   --actions 'A; B'     with FILE: the actions that start the run, as in `e2e shot`
   --dir DIR            the folder that is served (dist)
@@ -74,7 +74,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let outcome = match file {
         _ if tests_scripts => verdict_times::run(&page, &site.url("index.html")).await,
         _ if plans => plan_times::run(&page, &site.url("index.html")).await,
-        _ if is_flow => flow_times::run(&page, &site.url("index.html"), slow).await,
+        _ if is_flow => flow_times::run(&page, &site.url("index.html"), slow, profile.as_deref()).await,
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;
             znodes::run(&page, &site.url("index.html"), count, slow).await
@@ -231,11 +231,7 @@ async fn long_log(
     tokio::time::sleep(Duration::from_secs(2)).await;
     let (mut reached, mut settled, mut drawn, mut part) = (Vec::new(), Vec::new(), Vec::new(), 0.0_f64);
     let mut in_next_frame = 0;
-    if profile.is_some() {
-        page.browser.devtools("Profiler.enable", json!({})).await?;
-        page.browser.devtools("Profiler.setSamplingInterval", json!({ "interval": 100 })).await?;
-        page.browser.devtools("Profiler.start", json!({})).await?;
-    }
+    start_profile(page, profile).await?;
     for _ in 0..SEEKS {
         part = (part + 0.618_034).fract();
         let result = page.browser.client.execute_async(SEEK, vec![json!(part)]).await?;
@@ -244,10 +240,7 @@ async fn long_log(
         }
         in_next_frame += usize::from(result[3] == json!(true));
     }
-    if let Some(file) = profile {
-        let result = page.browser.devtools("Profiler.stop", json!({})).await?;
-        std::fs::write(file, result["profile"].to_string()).with_context(|| format!("writing {}", file.display()))?;
-    }
+    save_profile(page, profile).await?;
     for list in [&mut reached, &mut settled, &mut drawn] {
         list.sort_by(f64::total_cmp);
     }
@@ -445,4 +438,19 @@ pub async fn metrics(page: &Page) -> Result<BTreeMap<String, f64>> {
         metrics.entry(name.into()).or_default();
     }
     Ok(metrics)
+}
+
+pub async fn start_profile(page: &Page, file: Option<&Path>) -> Result<()> {
+    if file.is_some() {
+        page.browser.devtools("Profiler.enable", json!({})).await?;
+        page.browser.devtools("Profiler.setSamplingInterval", json!({ "interval": 100 })).await?;
+        page.browser.devtools("Profiler.start", json!({})).await?;
+    }
+    Ok(())
+}
+
+pub async fn save_profile(page: &Page, file: Option<&Path>) -> Result<()> {
+    let Some(file) = file else { return Ok(()) };
+    let result = page.browser.devtools("Profiler.stop", json!({})).await?;
+    std::fs::write(file, result["profile"].to_string()).with_context(|| format!("writing {}", file.display()))
 }

@@ -138,7 +138,7 @@ pub async fn flow_of(fixture: &Fixture, lines: &str) -> Result<Rc<Page>> {
 async fn label(page: &Page, text: &str) -> Result<Point> {
     page.settle().await?;
     let script = format!(
-        "const box = [...document.querySelectorAll('.flow-past text')].find((it) => it.textContent.startsWith('{text}'))?.getBoundingClientRect();
+        "const box = [...document.querySelectorAll(':is(.flow-past, .flow-pale) text')].find((it) => it.textContent.startsWith('{text}'))?.getBoundingClientRect();
          return box && [box.x + box.width / 2, box.y + box.height / 2]"
     );
     Ok(serde_json::from_value(page.until(&format!("the flow says {text}"), &script).await?)?)
@@ -154,7 +154,7 @@ async fn a_cut_is_a_wall_whose_overwritten_entry_says_why(fixture: Fixture) -> R
     let page =
         flow_of(&fixture, "protocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 80 isolate n1\nat 300 heal")
             .await?;
-    stroke(&page, "mouse", &[point_on(&page, ".flow-past .entry-struck", 0.5).await?]).await?;
+    stroke(&page, "mouse", &[point_on(&page, ".flow-sheet .entry-struck", 0.5).await?]).await?;
     page.says("Why must n1 discard x=1?").await?;
     page.find("link", "Lesson 3.4").await?;
     fixture.expect_no_errors(&page).await

@@ -45,6 +45,7 @@ use paxos_session::part::{self, Part};
 use paxos_session::views::scale::TimeScale;
 use paxos_session::why::Chain;
 use preview::{Preview, Prospect};
+use std::ops::Range;
 use std::rc::Rc;
 use viewport::{Viewport, use_cursor, use_viewport};
 use yew::prelude::*;
@@ -197,8 +198,13 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
         (None, Some(board)) => board.marked.clone(),
         (None, None) => deciders.marked(),
     };
-    let sheet =
-        |tense| html! { <Sheet layout={shown.clone()} window={window.clone()} {tense} marked={marked.clone()} /> };
+    let [past, future] = match has_cover(props) {
+        true => viewport.windows_around(&layout, props.view.position),
+        false => [window.clone(), 0.0..0.0],
+    };
+    let sheet = |tense, window: Range<f64>| {
+        html! { if !window.is_empty() { <Sheet layout={shown.clone()} {window} {tense} marked={marked.clone()} /> } }
+    };
     // A chain is about the whole run, and has numbers of its own.
     let position = if props.has_cursor() { props.view.position } else { usize::MAX };
     let numbered = props.chain().map_or(props.numbered.clone(), |_| Rc::default());
@@ -211,8 +217,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             <div ref={viewport.root.clone()} class="flow-scroll" tabindex="0" role="application" aria-label={words.name}
                 aria-description={words.keys} onscroll={viewport.onscroll.clone()} onkeydown={input.onkeydown.clone()} onblur={input.onblur.clone()}>
                 <div class="flow-sheet" ref={input.sheet.clone()}>
-                    {canvas("flow-past", size, scale, None, sheet(Tense::Past))}
-                    <div class="flow-ahead" ref={cover}>{canvas("flow-pale", size, scale, Some(pale), sheet(Tense::Future))}</div>
+                    {canvas("flow-past", size, scale, None, sheet(Tense::Past, past))}
+                    <div class="flow-ahead" ref={cover}>{canvas("flow-pale", size, scale, Some(pale), sheet(Tense::Future, future))}</div>
                     {canvas("flow-overlay", size, scale, None, html! {
                         <Overlay layout={shown.clone()} window={window.clone()} {position} {numbered} />
                     })}
@@ -271,17 +277,21 @@ fn invitation(props: &FlowProps, layout: &Layout) -> Option<Html> {
     Some(html! { <circle class="move-ring" cx={px(at.x)} cy={px(at.y)} r="22" {onclick} {onmousedown} /> })
 }
 
-fn look(props: &FlowProps, layout: &Layout) -> Classes {
-    let frame = &layout.frame;
+/// Whether the future lies beneath a pale cover. At the run's end, that would cut the last labels in two.
+fn has_cover(props: &FlowProps) -> bool {
     let view = &props.view;
-    let shape = if frame.is_vertical { Some("is-vertical") } else { frame.has_wide_gutter().then_some("has-gutter") };
-    // The cover would cut the last labels in two.
     let has_no_future = view.next_tick.is_none() || (props.run.hides_rest && !props.is_playing);
     let is_over = has_no_future && view.position >= props.run.event_count && view.position > 0;
+    props.has_cursor() && !is_over
+}
+
+fn look(props: &FlowProps, layout: &Layout) -> Classes {
+    let frame = &layout.frame;
+    let shape = if frame.is_vertical { Some("is-vertical") } else { frame.has_wide_gutter().then_some("has-gutter") };
     classes!(
         shape,
         (frame.log_slots() > 0).then(|| format!("has-{}-slots", frame.log_slots())),
-        (is_over || props.board.is_some() || props.offer.hides_cursor).then_some("is-over"),
+        (!has_cover(props)).then_some("is-over"),
         props.chain().map(|_| "is-explaining")
     )
 }

@@ -4,6 +4,7 @@ use super::FlowProps;
 use super::charting::Charted;
 use super::viewport::Viewport;
 use crate::page::browser::background;
+use crate::page::state::MAX_SHORT_RUN_EVENTS;
 use crate::page::state::model::Shared;
 use crate::page::widgets::slices::use_slices;
 use paxos_presentation::drawing::flow::{Chart, Layout, MAX_CHARTED_EVENTS};
@@ -50,7 +51,8 @@ pub(super) fn use_preview(
     let is_ready = use_memo((trial.clone(), screen.clone()), |(trial, screen)| {
         Cell::new(background::for_a_turn(&mut || match (screen, trial) {
             (Some(screen), _) => screen.prepare(),
-            (None, trial) => trial.as_ref().is_none_or(advance),
+            // A long trial would not end within this turn, which would only delay the card.
+            (None, trial) => props.run.event_count > MAX_SHORT_RUN_EVENTS || trial.as_ref().is_none_or(advance),
         }))
     });
     let lags = screen.is_some() && !is_ready.get();

@@ -17,7 +17,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The picture is painted this far beyond the viewport, and again after it has scrolled this far.
-const MARGIN: f64 = 500.0;
+const MARGIN: f64 = 160.0;
 /// The cursor's speed varies between two events, because time is warped.
 const CURSOR_SEGMENTS: usize = 6;
 
@@ -82,6 +82,17 @@ impl Viewport {
     pub fn window(&self, layout: &Layout) -> Range<f64> {
         let start = (self.on_screen(layout).start / MARGIN).floor() * MARGIN;
         start - MARGIN..start + self.seen(layout) + 2.0 * MARGIN
+    }
+
+    /// Divides the window of a long picture into its past and its future, which overlap around the cursor's way to the
+    /// next event. The cover hides the rest of each.
+    pub fn windows_around(&self, layout: &Layout, position: usize) -> [Range<f64>; 2] {
+        let Range { start, end } = self.window(layout);
+        if !layout.scrolls() {
+            return [start..end, start..end];
+        }
+        let [earliest, latest] = [0.0, f64::MAX].map(|tick| layout.cursor(position, tick) / MARGIN);
+        [start..end.min((latest.ceil() + 0.1) * MARGIN), start.max((earliest.floor() - 0.1) * MARGIN)..end]
     }
 
     pub fn scroll_to(&self, offset: Point) {

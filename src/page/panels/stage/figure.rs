@@ -76,7 +76,8 @@ fn render_text(text: &StageText) -> Html {
 
 pub(crate) fn render_shapes(figure: &Figure) -> Html {
     let paths = figure.paths.iter().map(|(brush, data, value)| render_path(brush, data, value.as_ref(), false));
-    paths.chain(figure.texts.iter().map(render_text)).collect()
+    // In a single list, one more path would make Yew replace elements that it could keep.
+    html! { <><>{for paths}</><>{for figure.texts.iter().map(render_text)}</></> }
 }
 
 /// Renders a figure on its own, within a line of HTML. It grows with the type, in which its letters are `1em` high.

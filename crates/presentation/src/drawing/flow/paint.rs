@@ -126,7 +126,6 @@ impl Layout {
         }
         self.chart.walls.iter().for_each(|wall| self.paint_wall(wall, window, is_ahead, &mut painter.sheet));
         (0..self.chart.lanes.len()).for_each(|lane| painter.lane(lane));
-        painter.axis();
         painter.sheet.figure()
     }
 
@@ -419,21 +418,20 @@ impl<'a> Painter<'a> {
             ..text
         }));
     }
-
-    fn axis(&mut self) {
-        let frame = &self.layout.frame;
-        let end = self.window.end.min(self.layout.end());
-        let Some(middle) = frame.axis else { return };
-        for (tick, place) in self.layout.scale.numbers(self.window.start, end) {
-            let at = frame.point(place + 4.0, middle);
-            self.sheet.texts.push(StageText::new(at, tick.to_string(), 11.0, Emphasis::Dim).left_aligned());
-            let data = line(frame.point(place, middle - 4.0), frame.point(place, middle + 8.0));
-            self.sheet.add(Depth::Ground, Brush::line(Paint::Edge, 1.0).faint(Opacity::percent(60)), None, &data);
-        }
-    }
 }
 
 impl Layout {
+    pub(super) fn paint_axis(&self, window: &Range<f64>, sheet: &mut Sheet) {
+        let frame = &self.frame;
+        let Some(middle) = frame.axis else { return };
+        for (tick, place) in self.scale.numbers(window.start, window.end.min(self.end())) {
+            let at = frame.point(place + 4.0, middle);
+            sheet.texts.push(StageText::new(at, tick.to_string(), 11.0, Emphasis::Dim).left_aligned());
+            let data = line(frame.point(place, middle - 4.0), frame.point(place, middle + 8.0));
+            sheet.add(Depth::Ground, Brush::line(Paint::Edge, 1.0).faint(Opacity::percent(60)), None, &data);
+        }
+    }
+
     /// Returns the point at which an arrow's solid line ends.
     pub(super) fn drawn_end(&self, arrow: &Arrow, way: &Way) -> Point {
         let from = self.frame.split(way.line.start).0;
