@@ -141,6 +141,17 @@ fn pictures_show_the_chain_that_a_caption_opens() {
 }
 
 #[test]
+fn pictures_show_the_logs_at_each_step_of_a_chain_that_compares_entries() {
+    let text = "paxos 1\nprotocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 80 isolate n1\nat 400 heal\n\
+        at 600 caption gone \"Gone.\" why discards";
+    let printed = printout_of(text, "").lines().last().and_then(|it| it.split('\t').nth(1)).map(str::to_owned);
+    for svg in pictures(text, "gone", &["strip"]).into_iter().chain(printed) {
+        let logs_of_n2 = texts(&svg, "text").iter().filter(|it| *it == "n2").count();
+        assert!(logs_of_n2 >= 4, "{svg}");
+    }
+}
+
+#[test]
 fn a_poster_and_a_printout_show_the_view_that_the_author_names() {
     let zookeeper = "paxos 1\nprotocol zookeeper\nat 900 propose c1 \"create /a one\"\nat 1500 caption stored \"A\"";
     let views = [(ELECTION, "log", "slot"), (ELECTION, "flow", "send"), (zookeeper, "tree", "znode")];

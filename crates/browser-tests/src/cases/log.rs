@@ -34,7 +34,7 @@ async fn row(page: &Page, name: &str, wanted: &str) -> Result<()> {
     let find = format!(
         "const row = [...document.querySelectorAll('.log tr')].find((row) => row.cells[0].textContent === '{name}'); \
          return row !== undefined && [...row.cells].slice(1).map((cell) => \
-         [...cell.childNodes].map((part) => part.textContent).filter(Boolean).join(':') || '-').join(' ') === '{wanted}'"
+         [...cell.querySelectorAll('text')].map((part) => part.textContent).join(':') || cell.textContent || '-').join(' ') === '{wanted}'"
     );
     page.until(&format!("the row “{name}” says “{wanted}”"), &find).await.map(drop)
 }
@@ -231,7 +231,7 @@ const PLACES: [f64; 5] = [0.31, 0.74, 0.08, 0.52, 0.95];
 /// Reads the visible slots, the chosen entries, and each server's entries and progress from the page.
 const SEEN: &str = "
     // A cell starts with its ballot or zxid.
-    const texts = (cells) => [...cells].slice(1).map((cell) => cell.lastChild?.textContent ?? '');
+    const texts = (cells) => [...cells].slice(1).map((cell) => (cell.querySelector('text + text') ?? cell).textContent);
     const rows = [...document.querySelectorAll('.log tr')];
     const count = (id) => document.querySelector(`.node-hit[data-pick=${id}]`).ariaLabel.match(/has (?:applied|delivered) (\\d+) of /)?.[1] ?? 0;
     const server = (row) => {

@@ -1,4 +1,4 @@
-//! The logs beside the flow, its folded phases, and a figure's strip of steps. Native tests cover what they show.
+//! The logs beside the flow, its folded phases, and the chains of a log. Native tests cover what they show.
 
 use super::flow::{flow_of, point_on, stroke};
 use super::person::shared_link;
@@ -8,8 +8,12 @@ use crate::page::{Page, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Context, Result};
 
-pub const CASES: &[Case] =
-    cases![the_logs_follow_the_pointer_and_a_click_opens_a_phase, a_figure_shows_its_steps_and_opens_one];
+pub const CASES: &[Case] = cases![
+    the_logs_follow_the_pointer_and_a_click_opens_a_phase,
+    a_figure_shows_its_steps_and_opens_one,
+    a_remedy_ends_a_standstill,
+    a_bare_tick_opens_a_figure_on_its_chain
+];
 
 /// n1 takes a write that no other server gets, and must discard it later.
 const OVERWRITE: &str = "protocol raft\nat 0 fire n1\nat 70 propose c1 \"x=1\"\nat 80 isolate n1\nat 400 heal";
@@ -50,5 +54,23 @@ async fn a_figure_shows_its_steps_and_opens_one(fixture: Fixture) -> Result<()> 
     page.until("the step opens into the flow", "return document.querySelector('.flow-heads .entry-struck')").await?;
     page.click("button", "All steps").await?;
     page.until("the steps are back", HAS_STRIP).await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_remedy_ends_a_standstill(fixture: Fixture) -> Result<()> {
+    let lines = "protocol raft\nat 0 fire n1\nat 100 crash n2\ncrash n3\npropose c1 \"x=1\"";
+    let page = flow_of(&fixture, lines).await?;
+    page.click("button", starts_with("c1 is still waiting")).await?;
+    page.click("button", "Restart n2").await?;
+    page.find("button", "x=1 is committed").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_bare_tick_opens_a_figure_on_its_chain(fixture: Fixture) -> Result<()> {
+    let author = flow_of(&fixture, "protocol raft\nat 0 fire n1\nat 900 caption \"Later.\"").await?;
+    let link = shared_link(&author, true).await?;
+    let (_, fragment) = link.split_once('#').context("a link without a run")?;
+    let page = fixture.open(&format!("embed.html?show=chain&moment=300#{fragment}")).await?;
+    page.says("Why does n1 win term 1?").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -107,7 +107,7 @@ async fn the_printout_has_the_texts_of_the_live_table(fixture: Fixture) -> Resul
         shows(&page, 0).await?;
         let texts = format!(
             "{ALL} const words = (cells) => [...cells ?? []].map((one) => one.textContent.replace(/[\\s♛]/g, '')).filter(Boolean).join(' ');
-            const live = words(all[0].shadowRoot.querySelector('iframe').contentDocument.querySelectorAll('{table} :is(th, td)'));
+            const live = words(all[0].shadowRoot.querySelector('iframe').contentDocument.querySelectorAll('{table} :is(th, td:not(.log-cell), text)'));
             const printed = words(all[0].shadowRoot.getElementById('paper').shadowRoot?.querySelectorAll('text'));
             return live === printed && live.length > 30 ? 'the same' : `${{live}} | ${{printed}}`"
         );

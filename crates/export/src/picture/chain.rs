@@ -12,8 +12,11 @@ use paxos_session::views::figure::Subject;
 use paxos_session::why::{Chain, Chains};
 use paxos_session::{Session, View, part};
 
-/// With larger sentences, the logs grow too.
-const PAGE_TYPE_SIZE: f64 = 13.0;
+/// The room for the logs of one step, for its number before them, and between two steps.
+const STEP_WIDTH: f64 = 210.0;
+const NUMBER_WIDTH: f64 = 16.0;
+const STEP_GAP: f64 = 14.0;
+const MAX_STEP_ZOOM: f64 = 1.5;
 
 #[derive(Clone)]
 pub(super) struct Explanation {
@@ -65,36 +68,43 @@ impl Explanation {
         }
     }
 
-    /// Draws the logs at each step side by side, each above its sentence.
-    fn draw_strip(&self, pen: &mut Pen, rect: Rect, size: f64) {
-        let column = rect.width / self.logs.len() as f64;
-        let lines: Vec<_> = self.numbered().map(|it| wrapped(&it, size, column - size, usize::MAX)).collect();
-        let text_height = 1.4 * size * lines.iter().map(Vec::len).max().unwrap_or(0) as f64;
-        let width = (column - size) / (size / PAGE_TYPE_SIZE).max(1.0);
-        let pictures: Vec<_> = self.logs.iter().map(|logs| logs.picture(width, true, pen.lang)).collect();
-        let height = pictures.iter().map(|(_, size)| size.y).fold(1.0, f64::max);
-        let zoom = ((column - size) / width).min((rect.height - text_height - size) / height).max(0.5);
-        let top = rect.corner.y + ((rect.height - text_height - zoom * height) / 2.0).max(0.0);
-        for (index, ((figure, _), lines)) in pictures.iter().zip(&lines).enumerate() {
-            let left = rect.corner.x + column * index as f64 + size / 2.0;
-            pen.svg.open("g", &[("transform", &zoom_transform(Point::new(left, top), zoom)), ("fill", "none")]);
+    /// Draws the numbered logs of the steps in one row, or in two if that makes them larger.
+    fn draw_steps(&self, pen: &mut Pen, rect: Rect) {
+        let pictures: Vec<_> = self.logs.iter().map(|logs| logs.picture(STEP_WIDTH, true, pen.lang)).collect();
+        let width = pictures.iter().map(|(_, size)| size.x).fold(0.0, f64::max) + NUMBER_WIDTH + STEP_GAP;
+        let height = pictures.iter().map(|(_, size)| size.y).fold(0.0, f64::max) + STEP_GAP;
+        let grid = |rows: usize| {
+            let columns = pictures.len().div_ceil(rows);
+            let size = Point::new(width * columns as f64, height * rows as f64);
+            (columns, size, (rect.width / size.x).min(rect.height / size.y).min(MAX_STEP_ZOOM))
+        };
+        let (columns, size, zoom) = if grid(2).2 > 1.1 * grid(1).2 { grid(2) } else { grid(1) };
+        let left = rect.corner.x + (rect.width - zoom * (size.x - STEP_GAP)) / 2.0;
+        let top = rect.corner.y + (rect.height - zoom * (size.y - STEP_GAP)) / 2.0;
+        for (index, (figure, _)) in pictures.iter().enumerate() {
+            let x = left + zoom * (width * (index % columns) as f64 + NUMBER_WIDTH);
+            let y = top + zoom * height * (index / columns) as f64;
+            pen.svg.open("g", &[("transform", &zoom_transform(Point::new(x, y), zoom)), ("fill", "none")]);
             draw_figure(pen, figure);
+            let style = TextStyle::plain(14.0, pen.palette.ink).bold().anchored("start");
+            pen.text(Point::new(-NUMBER_WIDTH, 15.0), &format!("{}.", index + 1), style);
             pen.svg.close("g");
-            for (line, number) in lines.iter().zip(1..) {
-                let at = Point::new(left, top + zoom * height + 1.4 * size * f64::from(number));
-                pen.text(at, line, TextStyle::plain(size, pen.palette.ink).anchored("start"));
-            }
         }
     }
 
-    /// Covers a rectangle with the strip of steps, or else with the flow and the sentences below it.
+    /// Draws the logs at each step if the chain compares entries, and otherwise the flow.
+    pub fn draw_picture(&self, pen: &mut Pen, run: &Session, rect: Rect) {
+        match self.logs.is_empty() {
+            true => draw_flow_so_far(pen, run, self.position, rect, Some(&self.chain)),
+            false => part::panels(|| self.draw_steps(pen, rect)),
+        }
+    }
+
+    /// Covers a rectangle with the picture, and with the sentences below it.
     pub fn draw(&self, pen: &mut Pen, run: &Session, rect: Rect, size: f64) {
         rect.draw(pen, 0.0, pen.palette.bg, "");
-        if !self.logs.is_empty() {
-            return part::panels(|| self.draw_strip(pen, rect, size));
-        }
-        let flow = Rect { height: (rect.height - self.height(size, rect.width)).max(0.4 * rect.height), ..rect };
-        draw_flow_so_far(pen, run, self.position, flow, Some(&self.chain));
-        self.draw_sentences(pen, Point::new(rect.corner.x, rect.corner.y + flow.height), size, rect.width);
+        let picture = Rect { height: (rect.height - self.height(size, rect.width)).max(0.4 * rect.height), ..rect };
+        self.draw_picture(pen, run, picture);
+        self.draw_sentences(pen, Point::new(rect.corner.x, rect.corner.y + picture.height), size, rect.width);
     }
 }

@@ -7,7 +7,7 @@ use super::poster::PosterOptions;
 use super::runs::Rect;
 use super::slide::{Heading, MARGIN, WIDTH, finish_slide};
 use super::storyboard::{Still, storyboard};
-use super::view::{draw_flow_so_far, draw_view, opening_chain, view_of};
+use super::view::{draw_view, opening_chain, view_of};
 use crate::departures::{departures, with_departures};
 use crate::{ExportError, ExportOptions, ExportScope, Format};
 use paxos_presentation::drawing::draw::text_width;
@@ -126,7 +126,7 @@ fn draw_picture(pen: &mut Pen, run: &mut Session, still: &Still<'_>, view: Frame
         draw_view(pen, run, view, rect);
         return Panel::new(run, view, pen.lang).map_or_else(|| still.text.clone(), |panel| panel.below(&still.text));
     };
-    draw_flow_so_far(pen, run, explanation.position, rect, Some(&explanation.chain));
+    explanation.draw_picture(pen, run, rect);
     explanation.numbered().fold(still.text.clone(), |text, sentence| format!("{text}\n{sentence}"))
 }
 
@@ -154,8 +154,13 @@ pub fn printout(session: &Session, figure: &PosterOptions<'_>) -> String {
     let title = bilingual(lang, &session.scenario().title).unwrap_or_default();
     let title = with_departures(title, departures(lang, session));
     let mut lines = vec![format!("{}\t{columns}", title.replace(['\t', '\n'], " "))];
-    if let Some(opening) = opening {
-        draw_flow_so_far(&mut pen, session, opening.position, rect, Some(&opening.chain));
+    // The first caption may open the same chain.
+    let told = stills.first().and_then(|still| {
+        still.seek(&mut run);
+        Explanation::of_caption(&run, &run.view(), lang)
+    });
+    if let Some(opening) = opening.filter(|opening| told.is_none_or(|told| told.chain != opening.chain)) {
+        opening.draw_picture(&mut pen, session, rect);
         let text = opening.numbered().fold(opening.question.clone(), |text, sentence| format!("{text}\n{sentence}"));
         lines.push(line(&mut pen, "?", &text, true));
     }

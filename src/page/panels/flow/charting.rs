@@ -78,6 +78,14 @@ impl Saving {
             }
         }
     }
+
+    fn lay_out(&self, chart: Chart, frame: Frame) -> Layout {
+        match self {
+            Self::Nothing => Layout::new(chart, frame),
+            Self::Phases(open) => Layout::with_folded_phases(chart, frame, open),
+            Self::Rest(chain) => Layout::around_chain(chart, frame, chain),
+        }
+    }
 }
 
 /// The steps towards one layout.
@@ -135,16 +143,9 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &Unfo
             part::panels(|| chart.show_znodes_of(chain));
         }
         let frame = Frame::new(*width, *height, &chart).stretched(*zoom);
-        let whole = asked.as_ref().map(|chain| (chart.clone(), frame.clone(), chain));
-        let layout = match saving {
-            Saving::Nothing => Layout::new(chart, frame),
-            Saving::Phases(open) => Layout::with_folded_phases(chart, frame, open),
-            Saving::Rest(chain) => Layout::around_chain(chart, frame, chain),
-        };
-        match whole {
-            Some((chart, frame, chain)) if !layout.holds_chain(chain) => Layout::around_chain(chart, frame, chain),
-            _ => layout,
-        }
+        let Some(chain) = asked else { return saving.lay_out(chart, frame) };
+        let usual = saving.lay_out(chart.clone(), frame.clone());
+        if usual.holds_chain(chain) { usual } else { Layout::around_chain(chart, frame, chain) }
     });
     Charted { layout: Shared::from(layout), options: drawn.options.clone(), is_stale: drawn.history != job.history }
 }

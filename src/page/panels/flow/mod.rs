@@ -189,6 +189,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
+    use_hint_in_sight(props, &layout, &viewport);
     let heads = use_heads(props, &layout, hand.borrow().pointed_position(&layout).filter(|_| !is_busy));
     let window = viewport.window(&layout);
     let size = layout.size();
@@ -351,6 +352,21 @@ fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Vie
         let first = places.iter().skip(pointed.unwrap_or(0)).flatten().next();
         let last = places.iter().flatten().next_back().filter(|_| pointed.is_none() && !is_about_edit);
         first.into_iter().chain(last).for_each(|at| viewport.reveal_point(layout, *at));
+    });
+}
+
+/// Scrolls to what a puzzle's hint has just marked.
+#[hook]
+fn use_hint_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
+    let marked = props.board.as_ref().filter(|_| props.chain().is_none()).and_then(|board| {
+        let place = board.marked_place.map(|(node, tick)| Target::Line(node, tick));
+        board.marked.first().copied().map(Target::Message).or(place)
+    });
+    let viewport = viewport.clone();
+    use_effect_with((marked, layout.clone()), move |(marked, layout)| {
+        if let Some(at) = marked.and_then(|target| layout.anchor(&target)) {
+            viewport.reveal_point(layout, at);
+        }
     });
 }
 

@@ -82,7 +82,11 @@ pub(crate) fn render_shapes(figure: &Figure) -> Html {
 
 /// Renders a figure on its own, within a line of HTML. It grows with the type, in which its letters are `1em` high.
 pub(crate) fn render_inline(figure: &Figure, size: Point) -> Html {
-    let [width, height] = [size.x, size.y].map(|length| format!("{}em", px(length / MIN_FONT_SIZE)));
+    let ems = |length: f64| {
+        let hundredths = (100.0 * length / MIN_FONT_SIZE).ceil() as u32;
+        format!("{}.{:02}em", hundredths / 100, hundredths % 100)
+    };
+    let [width, height] = [size.x, size.y].map(ems);
     html! {
         <svg class="inline-figure" viewBox={format!("0 0 {} {}", px(size.x), px(size.y))} {width} {height} aria-hidden="true">
             { render_shapes(figure) }

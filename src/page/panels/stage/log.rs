@@ -10,6 +10,7 @@ use paxos_engine::specs::ProtocolName;
 use paxos_presentation::drawing::entry::{DrawnEntry, EntryState, FULL_SIZE, SMALL_SIZE};
 use paxos_presentation::drawing::hues::DrawnValue;
 use paxos_presentation::drawing::points::Point;
+use paxos_presentation::drawing::stage::figure::MIN_FONT_SIZE;
 use paxos_presentation::drawing::stage::log::rival_choice;
 use paxos_presentation::drawing::stage::protocol::{ClientFaces, established_ballot, log_words};
 use paxos_presentation::drawing::tables::log::{columns_in, entry_width, server_rows, short_name};
@@ -70,8 +71,7 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
         })
     };
     let different = props.different;
-    // A frame shows nothing but the log, so it has room for two lines.
-    let height = if platform::is_embedded() { FULL_SIZE.y } else { SMALL_SIZE.y };
+    let height = entry_height(&root);
     let entry_size = Point::new(entry_width(view, height, in_sight, &colors), height);
     let part = |view: &Shared<View>, row| RowCellsProps {
         view: view.clone(),
@@ -99,6 +99,17 @@ pub fn LogStrip(props: &LogStripProps) -> Html {
                 <li class="for-entry for-color">{ LogColorWords::of(*lang).color_legend }</li>
             </ul>
         </div>
+    }
+}
+
+/// A frame shows nothing but the log, so it has room for two lines. Large type leaves none around the letters.
+fn entry_height(root: &NodeRef) -> f64 {
+    if platform::is_embedded() {
+        FULL_SIZE.y
+    } else if super::has_large_type(root) {
+        MIN_FONT_SIZE + 2.0
+    } else {
+        SMALL_SIZE.y
     }
 }
 

@@ -147,12 +147,16 @@ fn use_least_height(props: &StageProps, root: &NodeRef, view: &Shared<View>, wid
     });
 }
 
+fn has_large_type(root: &NodeRef) -> bool {
+    root.cast::<Element>().and_then(|root| root.closest("[data-large-type]").ok()?).is_some()
+}
+
 /// The smallest font size, in pixels, of a stage inside an element with the attribute `data-large-type`.
 const LARGE_TYPE: f64 = 24.1;
 
 /// Returns the magnification for a stage of this size in pixels. A large cluster needs the room more than large type.
 fn zoom((width, height): (f64, f64), nodes: usize, is_paired: bool, root: &NodeRef) -> f64 {
-    let is_large = root.cast::<Element>().and_then(|root| root.closest("[data-large-type]").ok()?).is_some();
+    let is_large = has_large_type(root);
     // On a phone, large type would leave no room for the servers.
     let least = if is_large { (LARGE_TYPE / MIN_FONT_SIZE).min(width / 360.0).min(height / 160.0) } else { 1.0 };
     let (needed_width, needed_height) = match nodes {

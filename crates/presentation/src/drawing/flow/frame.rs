@@ -21,7 +21,7 @@ const LOG_MARGIN: f64 = 16.0;
 /// The room for the heads if time runs down, for two entries below them, and the least height of a picture with both.
 const UPRIGHT_GUTTER: f64 = 42.0;
 const UPRIGHT_LOG_LENGTH: f64 = 62.0;
-const MIN_UPRIGHT_LOG_HEIGHT: f64 = 380.0;
+const MIN_UPRIGHT_LOG_HEIGHT: f64 = 340.0;
 const ZNODE_ROW_HEIGHT: f64 = 22.0;
 /// Znodes get rows while each lane keeps this much of the height.
 const MIN_HEIGHT_PER_LANE: f64 = 36.0;

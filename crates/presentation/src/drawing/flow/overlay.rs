@@ -32,7 +32,6 @@ impl Layout {
     pub fn overlay(&self, window: &Range<f64>, position: usize, numbered: &[usize]) -> Figure {
         let mut overlay = Overlay { layout: self, sheet: Sheet::default(), now: self.step_at(position), numbered };
         self.paint_phases(window, &mut overlay.sheet);
-        self.paint_axis(window, &mut overlay.sheet);
         let shows = |place: f64| (window.start - 400.0..window.end).contains(&place);
         for (index, outcome) in
             self.chart.outcomes.iter().enumerate().filter(|(_, it)| shows(self.scale.steps[it.step]))
@@ -50,6 +49,7 @@ impl Layout {
                 overlay.edit_of(arrow, way);
             }
         }
+        self.paint_axis(window, &mut overlay.sheet);
         overlay.sheet.figure()
     }
 

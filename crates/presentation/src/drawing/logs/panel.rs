@@ -235,10 +235,13 @@ impl Fit<'_> {
             return;
         }
         let y = self.grid.rows[0] - self.breadth() / 2.0 - GAP - NOTE_HEIGHT / 2.0;
-        for (index, (start, column)) in self.columns().into_iter().enumerate() {
+        let columns = self.columns();
+        // The first number may reach beyond its slot, unless a bracket follows.
+        let overhang = if columns.get(1).is_some_and(|(_, next)| next.is_double()) { 0.0 } else { 12.0 };
+        for (index, (start, column)) in columns.into_iter().enumerate() {
             let length = self.column_length(column);
             let named = fill(LogPanelWords::of(lang).first_slot, &[("slot", &column.slot)]);
-            let has_room = index == 0 && text_width(&named, MIN_FONT_SIZE) <= length + 12.0;
+            let has_room = index == 0 && text_width(&named, MIN_FONT_SIZE) <= length + overhang;
             let text = if has_room { named } else { column.slot.to_string() };
             if column.is_double() {
                 figure.add(Brush::line(Paint::Edge, 1.0), bracket(start, length, y, text_width(&text, MIN_FONT_SIZE)));
