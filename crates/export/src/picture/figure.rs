@@ -76,8 +76,13 @@ pub fn draw_path(pen: &mut Pen, brush: &Brush, data: &str, value: Option<&DrawnV
 }
 
 pub fn draw_figure(pen: &mut Pen, figure: &Figure) {
-    for (brush, data, value) in &figure.paths {
-        draw_path(pen, brush, data, value.as_ref(), brush.dash);
+    // Outlines that look alike, such as a tray's empty slots, share one element.
+    for alike in
+        figure.paths.chunk_by(|one, other| one.0.fill == Paint::None && (&one.0, &one.2) == (&other.0, &other.2))
+    {
+        let (brush, _, value) = &alike[0];
+        let data: String = alike.iter().map(|(_, data, _)| data.as_str()).collect();
+        draw_path(pen, brush, &data, value.as_ref(), brush.dash);
     }
     figure.texts.iter().for_each(|text| draw_text(pen, text));
 }

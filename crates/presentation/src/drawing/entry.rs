@@ -3,7 +3,7 @@
 //! A low box has both on one line, and a small one only the id. The colour is always the command's.
 
 use super::area::Area;
-use super::brush::{Brush, Opacity, Paint};
+use super::brush::{Brush, Paint};
 use super::draw::{path, text_width};
 use super::hues::DrawnValue;
 use super::points::Point;
@@ -128,7 +128,7 @@ impl DrawnEntry {
     pub fn draw(&self, figure: &mut Figure, area: Area) {
         let outlined = Brush::shape(Paint::Memory, Paint::Value, 1.5).named("entry");
         let (brush, paint) = match self.state {
-            EntryState::Empty => (Brush::line(Paint::Edge, 1.0).dashed("2 3").faint(Opacity::percent(70)), Paint::Dim),
+            EntryState::Empty => (Brush::line(Paint::DiskEdge, 1.0).dashed("2 3"), Paint::Dim),
             EntryState::Late => (outlined.dashed("1 3"), Paint::Value),
             EntryState::LateAndApplied => (Brush { fill: Paint::Disk, ..outlined.dashed("1 3") }, Paint::Value),
             EntryState::Stored => (outlined, Paint::Value),
@@ -140,7 +140,7 @@ impl DrawnEntry {
         if self.decides {
             figure.add(Brush::line(Paint::Highlight, 3.0).named("entry-decides"), area.padded(1.5).rounded_path(6.5));
         }
-        figure.add_colored(brush, area.padded(-0.75).rounded_path(4.5), value);
+        figure.add_colored(brush, area.padded(-0.75).rounded_path(4.0), value);
         if self.state == EntryState::Snapshot {
             figure.add(Brush::line(Paint::DiskEdge, 1.5), area.padded(-1.5).hatching());
         }
