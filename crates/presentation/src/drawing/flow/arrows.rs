@@ -304,7 +304,7 @@ impl ArrowMaker<'_> {
         Some(chip)
     }
 
-    /// Says for whom a vote is. Its epoch counts first, so it is named unless the zxid has the same.
+    /// Names a vote's candidate. Voters compare epochs first, so an epoch that differs from the zxid's is named too.
     fn vote_words(&self, content: &MessageContent) -> Option<Words> {
         let words = PeerWords::of(self.chart.lang);
         let (_, vote) = content.vote?;
