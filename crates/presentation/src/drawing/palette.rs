@@ -1,7 +1,7 @@
-//! The page's colours as constants, for standalone pictures. The style sheet has the same values as custom properties.
+//! The page's colours as constants, for standalone pictures. The style sheet has those that the page uses.
 //!
 //! Owner colours are based on Okabe and Ito's colour-blind-safe palette. They are darkened or lightened to reach a text
-//! contrast of 4.5:1 on the theme's backgrounds.
+//! contrast of 4.5:1 on the theme's backgrounds. They serve released programs; our own pictures use `hues` instead.
 
 use paxos_engine::node::NodeId;
 
