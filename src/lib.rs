@@ -17,12 +17,12 @@
 //! | | [`search`](engine::search) | the model checker, a breadth-first search of all schedules |
 //! | | `specs` | each protocol's messages, properties and settings |
 //! | [`protocols`] | one for each | only the rules; start with [`protocols::synod`] |
-//! | `session` | [`scenario`] | the text format, links and the gallery |
+//! | `session` | [`scenario`] | the text format, links and the examples (`gallery`) |
 //! | | [`chaos`] | random runs with faults, *Test*, and the shrinking of a failed run |
 //! | | [`session`] | one run with its cursor, branches and undo: commands go in, plain-data views come out |
 //! | | `drill` | a cluster that suffers one outage while its clients write |
 //! | `presentation` | [`i18n`] | the texts, in English and Chinese |
-//! | | [`course`], `plan` | lessons, exercises, practice, levels and marking; *Plan a cluster* and `survive` |
+//! | | [`course`], `plan` | *Learn*, whose rows are in `ideas.rs`, and marking; *Plan a cluster* and `survive` |
 //! | | [`drawing`] | the geometry of the stage (the picture of the cluster) and of the flow (the picture of a run) |
 //! | | `explain` | the sentences that say why an event happened |
 //! | `export` | | one module per file format |
@@ -35,11 +35,12 @@
 //! | elsewhere | contents |
 //! | --- | --- |
 //! | `www` | styles, scripts and the code editor; the site serves `www/api/paxos.js` as `www/paxos.js` |
+//! | `www/header` | the header of every page, in plain HTML; `crates/xtask/src/site/header.rs` inserts it |
 //! | `npm` | the package: the JavaScript API, the element, and the plugins that draw posters |
 //! | `crates/derive` | the derive macros |
 //! | `crates/script-runtime` | the sandbox for users' JavaScript |
 //! | `crates/zookeeper-files` | the reader of a real ZooKeeper's files |
-//! | `crates/plain-pages` | the program that writes the lessons, the article and the manual as HTML |
+//! | `crates/plain-pages` | the program that writes the front page, the lessons, the article and the manual as HTML |
 //! | `crates/xtask` | the program behind `./dev` |
 //! | `crates/browser-tests`, `crates/fuzz` | the browser tests and the fuzz targets |
 //! | `crates/compare-raft`, `tests/real-zookeeper` | the comparisons with other implementations |
@@ -48,6 +49,7 @@
 //!
 //! | term | meaning |
 //! | --- | --- |
+//! | node, course, level, playground | the code's names for a server or client, *Learn*, a code level and *Just play* |
 //! | moment | a tick and a count of events within it, written `61+1` |
 //! | cursor, frontier | the moment that the user sees, and the moment up to which a branch has been simulated |
 //! | mistake, `Variant` | an implementation bug that a scenario switches on |
@@ -105,13 +107,22 @@
 //! 1. `hand.rs` returns `Request::AskWhy`, and `page/state/why.rs` asks `Chains` in `session/why` for the chain.
 //! 2. There, each protocol's file turns its reasons into shared facts, and says what each of them rests on. `cut.rs`
 //!    walks back along those rules, and keeps four steps.
-//! 3. `drawing/flow/chain.rs` lights them, and `page/screens/dock.rs` lists the sentences of `explain/chain`, with the
-//!    logs that `drawing/logs/steps.rs` draws for each step.
-//!    `page/screens/outcome.rs` writes the headline, with the rule that `explain/chain/rule.rs` picks.
+//! 3. `drawing/flow/chain.rs` lights them, and `page/screens/strip.rs` makes room for them. There `dock.rs` lists the
+//!    sentences of `explain/chain`, with the logs that `drawing/logs/steps.rs` draws for each step. `outcome.rs` writes
+//!    the menu *Why?*, and the headline with the rule that `explain/chain/rule.rs` picks.
 //!    `crates/presentation/tests/chains` checks on random runs that each step is true, and that faults are causes.
 //!
 //! In a puzzle, `session/puzzles/rules.rs` admits the edit, and `page/screens/puzzle/coach.rs` judges the try. It runs
 //! `session/puzzles/search.rs` between frames, for the hints and to keep a failed try's chain from lighting a solution.
+//! Beside it, `sweep.rs` plays the edit forward, `status.rs` shows the words of `explain/tries.rs`, and `ending.rs`
+//! follows a protocol's last puzzle.
+//!
+//! # The header and the front page
+//!
+//! Both are plain HTML, and work before the program has arrived. `crates/plain-pages/src/front.rs` draws the first
+//! puzzle and each of its tries with the markup of `page/screens/puzzle`, and `www/page/front.js` switches between
+//! them. `page/screens/site.rs` connects both to the state. A screen adds its controls to the header with
+//! `page/widgets/site_header.rs`; those of *Just play* are in `page/screens/header.rs` and `tools_menu.rs`.
 //!
 //! # Following a click on an answer
 //!
