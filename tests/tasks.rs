@@ -225,7 +225,7 @@ fn one_sentence_says_which_replies_contradict_each_other() {
 fn the_outcome_of_a_stale_read_is_not_called_a_broken_contract() {
     let lines = "task store\npropose c1 \"x=1\"\nat 50 propose c2 \"x?\"\nrun\nexpect linearizable broken";
     let run = assert_holds(lines, UNREPLICATED);
-    let writer = ChainWriter { protocol: run.scenario().settings.protocol, lang: Lang::En };
+    let writer = ChainWriter::for_settings(&run.scenario().settings, Lang::En);
     let outcomes = Chains::new(run.history(), run.history().event_count()).outcomes();
     let titles: Vec<_> = outcomes.iter().map(|outcome| writer.heading(outcome).title).collect();
     assert!(titles.contains(&"The store is not linearizable".to_owned()), "{titles:?}");

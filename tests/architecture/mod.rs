@@ -78,7 +78,8 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
 ];
 
 /// These modules serve one protocol, although they are not named after it.
-const OWN_MODULES: [(&str, &str); 4] = [
+const OWN_MODULES: [(&str, &str); 5] = [
+    ("article", "zookeeper"),
     ("livelock", "synod"),
     ("viewer", "zookeeper"),
     ("zookeeper_files", "zookeeper"),
@@ -123,8 +124,11 @@ const IMPURE: &[&str] = &[
 const LESSON_TEXTS: &[&str] = &[
     "presentation/course/algorithms.rs",
     "presentation/course/exercises/hints.rs",
+    "presentation/course/ideas.rs",
     "presentation/course/levels/mod.rs",
     "presentation/course/outline.rs",
+    "presentation/course/puzzles/endings.rs",
+    "presentation/course/puzzles/mod.rs",
     "session/scenario/first.rs",
     "session/scenario/path.rs",
 ];

@@ -40,8 +40,9 @@
 
   async function loadAhead() {
     try {
-      // The error panel has to be there before the network goes. The page keeps a place for the flow.
-      await Promise.all([module("rescue.js"), embedded || loadQuietly("flow")]);
+      // The error panel has to be there before the network goes. The page keeps a place for the flow, and the
+      // front page leads to the second puzzle.
+      await Promise.all([module("rescue.js"), embedded || loadQuietly(page.dataset.screen === "welcome" ? "puzzles" : "flow")]);
       if (embedded) return await prepareForPaper();
       if (navigator.connection?.saveData) return;
       await loadRest();

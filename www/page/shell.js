@@ -1,5 +1,5 @@
 // @ts-check
-// Runs before the first paint. It chooses the language, the theme and the screen, and operates the welcome screen.
+// Runs before the first paint. It chooses the screen, and a frame's language and theme. header.js does the latter for a page.
 //
 // The style sheets follow these attributes of <html>:
 //   data-screen   welcome, or the outline to show: workbench, lesson, document or frame; "app" once the app draws
@@ -7,7 +7,7 @@
 //   data-has-run  present if the browser has a run that the user changed
 //   data-trouble  why the page cannot load: file, or sandbox (frame.js)
 //
-// The storage keys and the rule for the welcome screen are those of src/page/state.
+// The storage keys and the rule for the front page are those of src/page/state.
 (() => {
   "use strict";
 
@@ -16,7 +16,7 @@
   /** The build lists the addresses that have a poster, with spaces around each. */
   const POSTERS = "__POSTERS__";
   let hasApp = false;
-  /** The choices made before the app arrived. Storage may have refused them. @type {{ lang?: string, play?: string }} */
+  /** The choices made before the app arrived. Storage may have refused them. @type {{ lang?: string, theme?: string, play?: string }} */
   const early = {};
 
   /** @typedef {"localStorage" | "sessionStorage"} Area */
@@ -39,20 +39,19 @@
     }
   }
 
-  function setAppearance() {
-    const query = new URLSearchParams(isFrame ? (page.dataset.query ?? location.search) : "");
+  function setAppearanceOfFrame() {
+    const query = new URLSearchParams(page.dataset.query ?? location.search);
     const tags = [query.get("lang"), read("localStorage", "paxos-lang"), ...navigator.languages];
     const known = tags.find((tag) => /^(en|zh)([-_]|$)/i.test(tag ?? ""));
     page.lang = /^zh/i.test(known ?? "") ? "zh-Hans" : "en";
-    const theme = isFrame ? query.get("theme") : read("localStorage", "paxos-theme");
+    const theme = query.get("theme");
     if (theme === "light" || theme === "dark") page.dataset.theme = theme;
   }
 
   function screenOfAddress() {
     // This leaves out an ending that an app has added.
     const hash = /^#(?!wechat_redirect|rd$)[\w/-]+/.exec(location.hash)?.[0] ?? "";
-    if (hash.startsWith("#course/puzzle-") && document.querySelector(".teaser-cross[x]")) return "welcome";
-    if (/^#(plan(\/|$)|course(\/(contents|glossary|puzzles|result|chapter-\d+|practice-.*|search\/.*)?)?$)/.test(hash)) return "document";
+    if (/^#(plan(\/|$)|course(\/(contents.*|glossary|puzzles.*|result|chapter-\d+|practice-.*|search\/.*)?)?$)/.test(hash)) return "document";
     if (/^#course\/(?!level-|ex-|puzzle)/.test(hash)) return "lesson";
     const hasPlayed = early.play || typeof history.state === "string" || read("sessionStorage", "paxos-just-play");
     return hash || hasPlayed ? "workbench" : "welcome";
@@ -61,8 +60,7 @@
   /** @param {string} screen */
   function show(screen) {
     page.dataset.screen = screen;
-    // Only a visit to the course itself writes an `at` line. The puzzles and the contents do not.
-    const hasBegun = /^at /m.test(read("localStorage", "paxos-course-1") ?? "") || read("localStorage", "paxos-path") !== null;
+    const hasBegun = /^(at|done) /m.test(read("localStorage", "paxos-course-1") ?? "") || read("localStorage", "paxos-path") !== null;
     page.toggleAttribute("data-learner", hasBegun);
     page.toggleAttribute("data-has-run", read("localStorage", "paxos-run") !== null);
   }
@@ -84,73 +82,73 @@
     dispatchEvent(new Event("paxos-wanted"));
   }
 
-  /** @param {string} choice "play", "run", or a language tag */
+  /** @param {string} choice "play", "run", a theme or a language tag */
   function tellApp(choice) {
     dispatchEvent(new CustomEvent("paxos-chosen", { detail: choice }));
   }
 
-  /** Crosses out an arrow of the puzzle at once. The app makes the drop when it follows the link. @param {Element} line */
-  function cross(line) {
-    for (const axis of ["x", "y"]) {
-      const [start, end] = [1, 2].map((number) => parseFloat(line.getAttribute(axis + number) ?? ""));
-      document.querySelector(".teaser-cross")?.setAttribute(axis, `${(start + end) / 2}%`);
+  /** Leaves the current screen for a run. @param {"play" | "run"} choice */
+  function play(choice) {
+    if (!hasApp) {
+      early.play = choice;
+      write("sessionStorage", "paxos-just-play", "yes");
+      // The app would open the screen that was still loading.
+      if (location.hash) history.pushState(null, "", location.pathname + location.search);
     }
+    follow();
+    tellApp(choice);
   }
 
-  /** The arrows' targets overlap, so the nearest arrow takes a click. @param {MouseEvent} event */
-  function dropNearest(event) {
-    /** @param {SVGLineElement} line */
-    const distance = (line) => {
-      const length = line.getTotalLength();
-      const at = (/** @type {number} */ step) => line.getPointAtLength((length * step) / 40).matrixTransform(line.getScreenCTM() ?? undefined);
-      return Math.min(...Array.from({ length: 41 }, (_, step) => Math.hypot(at(step).x - event.clientX, at(step).y - event.clientY)));
-    };
-    const lines = [...document.querySelectorAll("line")].filter((line) => line.matches(".teaser line + line"));
-    const [nearest] = lines.map((line) => ({ line, away: distance(line) })).sort((one, other) => one.away - other.away);
-    event.preventDefault();
-    cross(nearest.line);
-    location.hash = nearest.line.parentElement?.getAttribute("href") ?? "";
+  /** The link to Just play names no run, so it must not stay in the address. */
+  function followLinkToPlay() {
+    if (location.hash !== "#play") return false;
+    history.replaceState(null, "", location.pathname + location.search);
+    play("play");
+    return true;
   }
 
   /** @param {MouseEvent} event */
   function choose(event) {
-    const { target } = event;
-    if (target instanceof Element && target.matches(".teaser line")) dropNearest(event);
-    const button = target instanceof Element && target.closest("#paxos-welcome button");
-    if (!(button instanceof HTMLButtonElement)) return;
-    if (button.lang) {
-      page.lang = early.lang = button.lang;
-      write("localStorage", "paxos-lang", button.lang);
-      tellApp(button.lang);
-      /** @type {HTMLElement | null} */ (document.querySelector(`#paxos-welcome button[lang]:not(:lang(${page.lang}))`))?.focus();
-    } else if (button.value) {
-      location.hash = button.value;
-    } else {
-      early.play = button.name;
-      write("sessionStorage", "paxos-just-play", "yes");
-      follow();
-      tellApp(button.name);
-    }
+    const target = event.target instanceof Element && !event.ctrlKey && !event.metaKey && !event.shiftKey ? event.target : null;
+    const choice = target?.closest("[data-place=play]") ? "play" : target?.closest("#paxos-front [name=run]") && "run";
+    if (!choice) return;
+    event.preventDefault();
+    // A user who is there already must not lose the run.
+    if (!target?.closest("[aria-current]")) play(choice);
   }
 
-  /** The app calls this at its start, and whenever it enters or leaves the welcome screen. @param {"welcome" | "app"} screen */
-  function followApp(screen) {
+  /** @param {Event} event */
+  function rememberEarlyChoice(event) {
+    const choice = /** @type {CustomEvent<string>} */ (event).detail;
+    if (/^(en|zh)/.test(choice)) early.lang = choice;
+    if (choice.startsWith("theme ")) early.theme = choice;
+  }
+
+  /** The app calls this at its start, and whenever it changes places. @param {"welcome" | "learn" | "play" | "operate" | "none"} place */
+  function followApp(place) {
     const isStart = !hasApp;
     hasApp = true;
-    document.querySelector(".teaser-cross")?.removeAttribute("x");
-    if (isStart && early.lang) tellApp(early.lang);
+    for (const link of document.querySelectorAll(".site-header [data-place]")) {
+      if (link.matches(`[data-place=${place}]`)) link.setAttribute("aria-current", "page");
+      else link.removeAttribute("aria-current");
+    }
     const choice = isStart && !location.hash ? early.play : undefined;
-    if (choice) tellApp(choice);
-    if (!choice || screen === "app") show(screen);
+    for (const told of isStart ? [early.lang, early.theme, choice] : []) if (told) tellApp(told);
+    if (place !== "welcome") show("app");
+    else if (!choice) show("welcome");
   }
 
-  setAppearance();
+  if (isFrame) setAppearanceOfFrame();
   if (location.protocol === "file:") {
     page.dataset.trouble = "file";
   } else if (!isFrame) {
+    followLinkToPlay();
     show(screenOfAddress());
     Reflect.set(globalThis, "paxosShowScreen", followApp);
     addEventListener("click", choose);
+    addEventListener("paxos-chosen", rememberEarlyChoice);
+    // This listener comes before the app's, which would take the address for a broken link.
+    for (const kind of ["popstate", "hashchange"]) addEventListener(kind, (event) => followLinkToPlay() && event.stopImmediatePropagation());
     document.addEventListener("readystatechange", showPoster, { once: true });
     addEventListener("hashchange", () => page.dataset.screen !== "app" && follow());
   }

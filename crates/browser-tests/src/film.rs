@@ -1,7 +1,7 @@
-//! Records README's moving picture: the pointer solves the first puzzle, and its chain opens.
+//! Records README's moving picture: the pointer solves the first puzzle, and the edit plays forward.
 
 use crate::cases::flow::{TURNED, decider, duel, stroke};
-use crate::cases::puzzles::teaser_arrow;
+use crate::cases::welcome::front_arrow;
 use crate::page::Page;
 use anyhow::{Context, Result};
 use serde_json::json;
@@ -14,16 +14,22 @@ const POINTER: &str = "const [x, y] = arguments;
         position: 'fixed', zIndex: 99, left: `${x}px`, top: `${y}px`, width: '20px', height: '30px', background: '#111',
         pointerEvents: 'none', clipPath: 'polygon(0 0, 100% 62%, 58% 64%, 80% 94%, 62% 100%, 40% 70%, 0 90%)',
     })";
+/// A screenshot takes longer than a frame, so the film sets the time of the animations itself.
+const HOLD_TIMERS: &str =
+    "const real = setTimeout; window.setTimeout = (call, wait, ...rest) => wait > 2000 ? 0 : real(call, wait, ...rest)";
+const SEEK: &str = "for (const it of document.getAnimations()) { it.pause(); it.currentTime = arguments[0] }";
+const SWEEP_MILLISECONDS: u16 = 2_600;
+const FRAME_MILLISECONDS: u16 = 100;
 const GLIDE_FRAMES: u8 = 10;
 
 /// Screenshots, each with its milliseconds.
 #[derive(Default)]
 struct Film(Vec<(Vec<u8>, u16)>);
 
-/// Expects the welcome screen, and writes an animated PNG.
+/// Expects the front page, and writes an animated PNG.
 pub async fn record(page: &Page, file: &str) -> Result<()> {
     let mut film = Film::default();
-    let (x, y) = teaser_arrow(page, "n1-n2-accept").await?;
+    let (x, y) = front_arrow(page, 0).await?;
     for left in (0..=GLIDE_FRAMES).rev() {
         let distance = f64::from(left).powi(2);
         page.script(POINTER, vec![json!(x + 2.0 * distance), json!(y - 1.5 * distance)]).await?;
@@ -31,10 +37,16 @@ pub async fn record(page: &Page, file: &str) -> Result<()> {
     }
     page.hover(x, y).await?;
     film.add(page, 1_000).await?;
+    page.script(HOLD_TIMERS, vec![]).await?;
     stroke(page, "mouse", &[(x, y)]).await?;
-    page.says("Solved.").await?;
-    page.hover(0.0, 0.0).await?;
     page.script("pointer.remove()", vec![]).await?;
+    for time in (0..SWEEP_MILLISECONDS).step_by(FRAME_MILLISECONDS.into()) {
+        page.script(SEEK, vec![json!(time)]).await?;
+        film.add(page, FRAME_MILLISECONDS).await?;
+    }
+    stroke(page, "mouse", &[(5.0, y)]).await?;
+    page.says("One vote decides nothing.").await?;
+    page.script("document.activeElement.blur()", vec![]).await?;
     film.add(page, 6_000).await?;
     film.write(file)
 }

@@ -133,7 +133,7 @@ async fn show(page: &Page, text: &str, end: &str) -> Result<String> {
     const EVENTS: &str = "return document.querySelector('.scrubber input').ariaValueText.match(/\\d+$/)[0]";
     page.drop_file(&format!("{CLUSTER}{text}")).await?;
     page.click("button", "Flow").await?;
-    page.until("the flow is drawn", "return document.querySelector('.flow-deciders')").await?;
+    page.until("the flow is drawn", "return document.querySelector('.flow > .menu')").await?;
     let seek = async |end: &str| {
         page.script(SEEK, vec![json!(end)]).await?;
         page.settle().await

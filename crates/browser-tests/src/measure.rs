@@ -206,7 +206,7 @@ async fn long_log(
     page.drop_file(&text).await?;
     page.script(&menus::set_speed("speed.max"), vec![]).await?;
     if page.script("return !document.querySelector('.log, .realm')", vec![]).await? == true {
-        page.script(&menus::choose(".more-button", "Log"), vec![]).await?;
+        page.script(&menus::choose(menus::PROTOCOLS, "Log"), vec![]).await?;
     }
     let started = Instant::now();
     play(page).await?;
@@ -314,7 +314,7 @@ pub async fn play(page: &Page) -> Result<()> {
 
 /// Starts a search with the highest state limit, and closes the dialog.
 async fn start_check(page: &Page) -> Result<()> {
-    page.script(&menus::choose(".more-button", "Check"), vec![]).await?;
+    page.script(&menus::choose(menus::TOOLS, "Check"), vec![]).await?;
     let start = "const most = document.querySelector('#check-states'); if (!most) return false;
         most.value = most.options[most.options.length - 1].value;
         most.dispatchEvent(new Event('change', { bubbles: true }));
@@ -329,7 +329,7 @@ async fn start_check(page: &Page) -> Result<()> {
 
 /// Returns the progress text of the running search.
 async fn search_progress(page: &Page) -> Result<String> {
-    page.script(&menus::choose(".more-button", "Check"), vec![]).await?;
+    page.script(&menus::choose(menus::TOOLS, "Check"), vec![]).await?;
     let text = "return document.querySelector('.check-numbers-text')?.innerText || 'has already ended: measure for a shorter time'";
     page.until("the dialog of the search opens", "return document.querySelector('.check-entry')").await?;
     page.text_of(text).await

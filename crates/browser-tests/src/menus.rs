@@ -1,39 +1,26 @@
 //! Knows which menu of the page holds a button, so that a case can name the button alone.
 
-use crate::page::{Name, Page, patience, poll_delay};
+use crate::page::{Name, Page, patience, poll_delay, starts_with};
 use anyhow::Result;
 use serde_json::json;
 use std::time::Instant;
 
-const MORE: &str = ".more-button";
+pub const TOOLS: &str = ":is(.tools-button, .tools-in-row)";
+pub const PROTOCOLS: &str = ".protocol-button";
+pub const HISTORY: &str = ".history-button";
 
 /// The selector of each menu's button, and how the names of its items begin.
-const MENUS: [(&str, &[&str]); 4] = [
-    (
-        ".protocol-button",
-        &["Switch to ", "5 servers", "New run", "Guided story", "Examples", "新建运行", "带解说的示例"],
-    ),
-    (
-        MORE,
-        &[
-            "Scenario",
-            "Code",
-            "Check",
-            "Bug lab",
-            "Redo",
-            "Log",
-            "Tree and console",
-            "Lecture mode",
-            "检查",
-            "错误实验室",
-        ],
-    ),
+const MENUS: [(&str, &[&str]); 5] = [
+    (PROTOCOLS, &["Switch to ", "5 servers", "New run", "Examples", "Log", "Tree and console", "新建运行"]),
+    (TOOLS, &["Faults", "Bug lab", "Check", "Scenario", "Code", "Lecture mode", "故障", "错误实验室", "检查"]),
+    (HISTORY, &["Redo"]),
     (".readout .button", &["To the start", "To the latest step"]),
-    (".flow > .menu > .button", &["Zoom ", "Copy as SVG", "Save as SVG"]),
+    (".flow > .menu > .button", &["Mark the deciding", "Zoom ", "Copy as SVG", "Save as SVG"]),
 ];
 
 /// A script that opens the menu `arguments[0]`, unless a dialog covers it.
-const OPEN: &str = "const menu = document.querySelector(`${arguments[0]}[aria-expanded=false]`);
+const OPEN: &str =
+    "const menu = [...document.querySelectorAll(`${arguments[0]}[aria-expanded=false]`)].find((it) => it.offsetWidth);
     if (menu && !document.querySelector('dialog[open]')) { menu.focus(); menu.click() }";
 
 /// Opens the menu that holds this button, if the button is not visible elsewhere.
@@ -49,15 +36,28 @@ pub async fn reveal(page: &Page, name: &Name) -> Result<()> {
     Ok(())
 }
 
-/// Opens *More*, and unfolds the section whose name begins like this. Returns its whole name.
-pub async fn open_section(page: &Page, name: &str) -> Result<String> {
-    page.script(OPEN, vec![json!(MORE)]).await?;
-    let unfold = format!(
-        "const summary = [...document.querySelectorAll('#more summary')].find((it) => it.textContent.startsWith('{name}'));
-         if (summary && !summary.parentNode.open) summary.click();
-         return summary?.textContent"
-    );
-    Ok(page.until(&format!("the menu has “{name}”"), &unfold).await?.as_str().unwrap_or_default().to_owned())
+/// Opens the menu beside *Undo*. Returns what its button says about the branches, such as "2/3".
+pub async fn open_branches(page: &Page) -> Result<String> {
+    page.settle().await?;
+    page.script(OPEN, vec![json!(HISTORY)]).await?;
+    page.until("the menu lists the branches", "return document.querySelector('#history .branch')").await?;
+    page.text_of(&format!("return document.querySelector('{HISTORY}').textContent")).await
+}
+
+/// Chooses a language or a theme in the header, and closes its menu again.
+pub async fn choose_setting(page: &Page, name: &str) -> Result<()> {
+    page.script("document.querySelector('.site-menu summary').click()", vec![]).await?;
+    page.click("radio", name).await?;
+    page.script("document.querySelector('.site-menu').open = false", vec![]).await.map(drop)
+}
+
+/// Follows one of the header's four links, which a narrow window folds into a menu.
+pub async fn go_to_place(page: &Page, name: &str) -> Result<()> {
+    let unfold =
+        "if (!document.querySelector('.site-places').offsetWidth) document.querySelector('.site-menu summary').click();
+        return document.querySelector('.site-header')";
+    let header = page.element(page.script(unfold, vec![]).await?)?;
+    page.click_in(Some(&header), "link", starts_with(name)).await
 }
 
 /// Returns the body of a function that clicks an item of a menu. It returns a promise, and asks for no roles.

@@ -13,6 +13,7 @@ const USAGE: &str = "\
 e2e shot [FILE][#LINK] [options]     takes a screenshot of the built page
 
   FILE                 a file of the folder: index.html (default), embed.html, www/tutorial.html, with ?query and #link
+                       (a bare # is the front page)
   --dir DIR            the folder that is served, under /some/where/ (dist)
   --out FILE.png       where the picture goes (target/e2e/shot.png)
   --size WxH           of the page (1280x800)
@@ -82,7 +83,8 @@ pub fn address(word: Option<String>) -> String {
 
 async fn look(page: &Page, url: &str, actions: &str, out: &Path, axe: bool) -> Result<()> {
     page.goto(url).await?;
-    if page.mounted().await.is_err() {
+    // An empty fragment asks for the front page, which needs no app.
+    if !url.ends_with('#') && page.mounted().await.is_err() {
         println!("the app is not mounted; taking the screenshot anyway");
     }
     page.settle().await?;

@@ -60,6 +60,15 @@ async function untilReadable() {
   return { milliseconds: Math.max(painted, poster?.end ?? 0), files: sizes([page, ...others.filter((one) => one === poster || named.includes(one.name))]) };
 }
 
+/** A tap has an answer once the picture is painted and front.js listens. The real tap proves that. @returns {Promise<Visit>} */
+async function untilAnswered() {
+  const visit = await untilReadable();
+  const listening = await timeOf("paxos-listening");
+  document.querySelector("[data-drop]")?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  if (!document.querySelector(".is-won:not([hidden])")) throw new Error("The tap has no answer.");
+  return { ...visit, milliseconds: Math.max(visit.milliseconds, listening) };
+}
+
 /** @returns {Promise<Visit>} */
 async function untilPoster() {
   const visit = await untilReadable();

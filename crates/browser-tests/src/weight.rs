@@ -32,7 +32,7 @@ const DIAGRAM: &str = include_str!("five.mermaid");
 
 const PLAYABLE: &str = concat!(include_str!("weight.js"), "return untilPlayable()");
 const DRAWN: &str = concat!(include_str!("weight.js"), "return untilDrawn()");
-const READABLE: &str = concat!(include_str!("weight.js"), "return untilReadable()");
+const ANSWERED: &str = concat!(include_str!("weight.js"), "return untilAnswered()");
 
 const MARKED: &str = concat!(include_str!("weight.js"), "return timeOf('paxos-playable')");
 const POSTER: &str = concat!(include_str!("weight.js"), "return untilPoster()");
@@ -42,7 +42,7 @@ const STORED: &str = concat!(include_str!("weight.js"), "return allStored()");
 const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("the article's first picture", "articles/zookeeper.html", "", POSTER, 40),
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
-    ("the welcome screen can be read", "index.html", "", READABLE, 18),
+    ("the front page answers its first tap", "index.html", "", ANSWERED, 40),
     ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 700),
     ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 950),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 945),

@@ -38,7 +38,7 @@ pub struct ChainList {
 impl ChainList {
     pub fn of(session: &Session, lang: Lang) -> Self {
         let history = session.history();
-        let writer = ChainWriter { protocol: session.scenario().settings.protocol, lang };
+        let writer = ChainWriter::for_settings(&session.scenario().settings, lang);
         let chains = Chains::new(history, history.event_count());
         let step = |Link { step, messages, .. }: &Link| StepObject {
             text: writer.sentence(step),

@@ -8,9 +8,7 @@ use anyhow::Result;
 use paxos_presentation::i18n::Lang;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, html};
 
-pub fn path(lang: Lang) -> &'static str {
-    lang.pick("articles/zookeeper.html", "articles/zh/zookeeper.html")
-}
+pub use paxos_presentation::course::article::path;
 
 pub fn page(site: &Site, lang: Lang) -> Result<Page> {
     let source = lang.pick("zookeeper.md", "zookeeper.zh.md");
@@ -27,7 +25,7 @@ pub fn page(site: &Site, lang: Lang) -> Result<Page> {
          <a href=\"{root}manual/tutorial.html\">{manual}</a></span></footer>\n",
         about = lang.pick("Tutorial · 10 minutes", "教程 · 10 分钟"),
         text = text.replace("<pre>", "<pre tabindex=\"0\">"),
-        course = lang.pick("Go on with the course", "接着学习课程"),
+        course = lang.pick("Go on in Learn", "接着学习"),
         template = lang.pick("Use this article’s Markdown as a template", "以本文的 Markdown 为模板"),
         manual = lang.pick("How to embed", "如何嵌入（英文）"),
     );

@@ -102,7 +102,7 @@ fn subtitle(lesson: &Lesson, lang: Lang) -> String {
 
 /// A level needs the editor, so it has no plain page.
 fn level_links(lang: Lang) -> String {
-    let (root, start) = (root_of(folder(lang)), lang.pick("Open the first level", "打开本章第一关"));
+    let (root, start) = (root_of(folder(lang)), lang.pick("Open the first code level", "打开本章第一关"));
     let sections = level_chapters().map(|chapter| {
         let [title, summary] = [chapter.title, chapter.summary].map(|text| escaped(text.get(lang)));
         let (number, id) = (chapter.number, chapter.levels[0].id);
@@ -119,7 +119,11 @@ fn list(all: &[Played], lang: Lang) -> Page {
     );
     let mut body = format!("<h1>{title}</h1>\n<p class=\"lead\">{description}</p>\n");
     for chapter in chapters() {
-        body += &format!("<h2>{}. {}</h2>\n<ol class=\"lessons\">\n", chapter.number, escaped(chapter.title.get(lang)));
+        body += &format!(
+            "<h2 id=\"chapter-{0}\">{0}. {1}</h2>\n<ol class=\"lessons\">\n",
+            chapter.number,
+            escaped(chapter.title.get(lang))
+        );
         for played in all.iter().filter(|played| chapter.lessons.contains(played.lesson)) {
             let Scenario { title, about, .. } = played.run.scenario();
             let (title, about) = (escaped(text(lang, title)), markup(text(lang, about)));
@@ -172,7 +176,7 @@ fn lesson_page(played: &Played, next: Option<&Played>, lang: Lang, figure: &str)
         story = story(played, lang),
         takeaway = escaped(played.lesson.takeaway.get(lang)),
         rules = further_rules(played.lesson, lang),
-        in_course = lang.pick("Open this lesson in the course", "在课程中打开本课"),
+        in_course = lang.pick("Open this lesson in Learn", "在“学习”中打开本课"),
         next = next.unwrap_or_default(),
     );
     let (preview, translation) = (format!("lessons/{id}.png"), translation(lang, &format!("{id}.html")));

@@ -1,14 +1,16 @@
 //! `plain-pages FOLDER [ADDRESS]` adds pages to a built playground: the lessons and the article in both languages,
 //! and the manual. Search engines and readers without scripts can read them. With the site's address, it also writes a
-//! sitemap.
+//! sitemap. First, it draws the first puzzle into the front page, and with `--front` it does nothing else.
 //!
 //! `./dev build` runs this in the repository's root. It fails if a page links to something that does not exist.
 
 mod article;
 mod figures;
+mod front;
 mod lessons;
 mod links;
 mod manual;
+mod markup;
 mod page;
 // The command line renders its pictures in the same way.
 #[path = "../../../src/bin/paxos-playground/png.rs"]
@@ -17,7 +19,7 @@ mod png;
 use anyhow::{Context, Result};
 use page::Page;
 use paxos_presentation::i18n::Lang;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 pub struct Site {
     folder: PathBuf,
@@ -45,9 +47,14 @@ impl Site {
 }
 
 fn main() -> Result<()> {
-    let mut arguments = std::env::args().skip(1);
-    let folder = arguments.next().context("usage: plain-pages FOLDER [ADDRESS]")?.into();
-    let site = Site { folder, address: arguments.next(), renderer: png::Renderer::new() };
+    let mut arguments = std::env::args().skip(1).peekable();
+    let is_front_only = arguments.next_if_eq("--front").is_some();
+    let folder = arguments.next().context("usage: plain-pages [--front] FOLDER [ADDRESS]")?;
+    front::write(Path::new(&folder))?;
+    if is_front_only {
+        return Ok(());
+    }
+    let site = Site { folder: folder.into(), address: arguments.next(), renderer: png::Renderer::new() };
     let icon = std::fs::read_to_string("www/page/icon.svg")?;
     site.write_png("www/icon-512.png", &icon.replacen("<svg ", "<svg width=\"256\" height=\"256\" ", 1))?;
     figures::write_for_addresses(&site)?;

@@ -107,7 +107,7 @@ fn for_the_site<'a>(file: &str, events: &[Event<'a>]) -> Vec<Event<'a>> {
         is_unlinked &= !ends_link;
         if let Some(link) = scenario_link.take_if(|_| ends_code) {
             result.push(Event::Html(
-                format!("<p class=\"opens\"><a href=\"../#{link}\">Open in the playground</a></p>\n").into(),
+                format!("<p class=\"opens\"><a href=\"../#{link}\">Open in Just play</a></p>\n").into(),
             ));
         }
     }

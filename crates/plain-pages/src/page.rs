@@ -1,4 +1,4 @@
-//! The head and the navigation that all pages share.
+//! The head that all pages share. `./dev build` adds the site's header afterwards.
 
 use paxos_presentation::i18n::Lang;
 
@@ -46,9 +46,7 @@ impl Page {
         let translation = self.translation.as_deref().map(public_path);
         let alternate = translation
             .map(|it| format!("<link rel=\"alternate\" hreflang=\"{}\" href=\"{base}{it}\">\n", other.tag()));
-        let switch = translation.map(|it| {
-            format!("<a href=\"{root}{it}\" lang=\"{}\">{}</a>", other.tag(), other.pick("English", "简体中文"))
-        });
+        let switch = translation.map(|it| format!(" translation=\"{it}\""));
         let script = self.script.map(|file| format!("<script defer src=\"{root}www/{file}\"></script>\n"));
         format!(
             r#"<!doctype html>
@@ -67,10 +65,12 @@ impl Page {
 <link rel="icon" type="image/svg+xml" href="{root}www/icon.svg">
 <link rel="stylesheet" href="{root}www/tutorial.css">
 <link rel="stylesheet" href="{root}www/site.css">
+<link rel="stylesheet" href="{root}www/header.css">
 <link rel="stylesheet" href="{root}www/unplayed.css">
-{head}</head>
+{head}<script src="{root}www/header.js"></script>
+</head>
 <body>
-<nav class="site"><a href="{root}">Paxos Playground</a><a href="{root}{article}">{article_name}</a><a href="{root}{lessons}">{lessons_name}</a><a href="{root}manual/">{manual}</a>{switch}</nav>
+<site-header place="{place}"{switch}></site-header>
 <main>
 {body}</main>
 </body>
@@ -79,11 +79,7 @@ impl Page {
             tag = lang.tag(),
             preview = self.preview,
             head = [canonical, alternate, script].into_iter().flatten().collect::<String>(),
-            article = crate::article::path(lang),
-            article_name = lang.pick("Tutorial", "教程"),
-            lessons = crate::lessons::folder(lang),
-            lessons_name = lang.pick("Lessons", "各课"),
-            manual = lang.pick("Manual", "手册（英文）"),
+            place = if self.path.starts_with("manual/") { "manual" } else { "learn" },
             switch = switch.unwrap_or_default(),
         )
     }

@@ -10,6 +10,7 @@ mod course;
 mod exercises;
 mod explain_raft;
 mod lab;
+mod ladder;
 mod marking;
 mod practice;
 mod puzzles;

@@ -231,7 +231,7 @@ fn each_step_of_the_path_counts_for_one_lesson() {
 
 /// Returns the sentences of the chain that a lesson's verdict shows.
 fn chain_of_verdict(scenario: Scenario, explained: Moment) -> Vec<String> {
-    let writer = ChainWriter { protocol: scenario.settings.protocol, lang: Lang::En };
+    let writer = ChainWriter::for_settings(&scenario.settings, Lang::En);
     let session = played_out(scenario);
     let history = session.history();
     assert!(

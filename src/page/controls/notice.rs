@@ -13,7 +13,7 @@ use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::frame::FrameWords;
 use paxos_presentation::i18n::gestures::GestureWords;
 use paxos_presentation::i18n::naming::{command_name, refusal_text};
-use paxos_presentation::i18n::navigation::LiveWords;
+use paxos_presentation::i18n::navigation::{LiveWords, NavigationWords};
 use paxos_presentation::i18n::panels::PanelWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_presentation::i18n::storage::StorageWords;
@@ -40,7 +40,7 @@ pub fn Notices(props: &NoticeProps) -> Html {
     use_effect_with((props.notice.clone(), props.controller.clone()), |(notice, controller)| {
         let timeout = notice.as_ref().and_then(|(number, notice)| {
             let (number, controller) = (*number, controller.clone());
-            let long = matches!(notice, Notice::Opened | Notice::Checked | Notice::NotKept(_));
+            let long = matches!(notice, Notice::Opened | Notice::Checked | Notice::MakePuzzle | Notice::NotKept(_));
             let milliseconds = if long { ANSWERABLE_MILLISECONDS } else { SHOWN_MILLISECONDS };
             Timeout::new(milliseconds, move || controller.dispatch(PageAction::Dismiss(number)))
         });
@@ -102,6 +102,7 @@ pub fn notice_text(lang: Lang, notice: &Notice, shown: &DisplayedRun) -> String 
         Notice::TextHasErrors => EditorWords::of(lang).fix_first.to_owned(),
         Notice::ReplyWaits if shown.view.manual => LiveWords::of(lang).reply_needs_delivery.to_owned(),
         Notice::ReplyWaits => LiveWords::of(lang).reply_needs_play.to_owned(),
+        Notice::MakePuzzle => NavigationWords::of(lang).make_puzzle.to_owned(),
         Notice::Checked => panels.checked.to_owned(),
         Notice::Branched => panels.branched.to_owned(),
         Notice::LeftBranch(_) => FrameWords::of(lang).authors_run.to_owned(),

@@ -13,6 +13,8 @@ use paxos_engine::search::{Question, SearchBudget};
 use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
 use paxos_export::{ExportError, ExportOptions, Format};
+use paxos_presentation::explain::chain::ChainWriter;
+use paxos_presentation::i18n::Lang;
 use paxos_session::chaos::ChaosConfig;
 use paxos_session::scenario::link::LinkError;
 use paxos_session::scenario::{Checked, Scenario};
@@ -53,6 +55,10 @@ impl RunController {
         let (controller, probed) = (self.clone(), self.clone());
         CommandValidator::asking(move |command| controller.0.state.borrow().refusal(command))
             .with_crash_points(move |message| probed.read(|session| session.writes_before_answer(message)))
+    }
+
+    pub fn chain_writer(&self, lang: Lang) -> ChainWriter {
+        self.read(|run| ChainWriter::for_settings(&run.scenario().settings, lang))
     }
 
     pub fn has_previous(&self) -> bool {

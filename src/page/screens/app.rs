@@ -5,7 +5,7 @@ use super::caption::caption;
 use super::comparison::run_switch;
 use super::course;
 use super::dialogs::open_dialog;
-use super::dock::{dock, shows_dock, use_authors_chain};
+use super::dock::use_authors_chain;
 use super::editor::editor_pane;
 use super::flow::flow;
 use super::guide;
@@ -14,7 +14,8 @@ use super::keyboard::use_keyboard;
 use super::lecture::lecture;
 use super::puzzle::puzzle;
 use super::regions::{Regions, active_lab_chips, use_later_part, use_panel, use_panels, use_part, use_regions};
-use super::welcome::use_welcome;
+use super::site::use_site;
+use super::strip::{has_strip, holds_caption, strip};
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::controls::announcer::Announcer;
@@ -31,6 +32,7 @@ use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::workbench::Picture;
 use crate::page::state::{EditorAction, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::site_header::before_header;
 use paxos_presentation::course::Panel;
 use paxos_presentation::drawing::stage::scope::StageScope;
 use paxos_presentation::i18n::Lang;
@@ -48,7 +50,7 @@ pub fn App() -> Html {
     let (controller, page) = use_playground(None);
     use_keyboard(&controller, &page);
     use_dropped_files(&controller);
-    use_welcome(&controller, page.screen);
+    use_site(&controller, &page);
     use_code_beside_its_run(&controller, &page);
     let regions = use_regions(&controller, &page);
     let screen = page.screen;
@@ -68,20 +70,17 @@ pub fn App() -> Html {
         }
     };
     let flow_in = |picture| (arrangement.picture == picture).then(flow_or_room);
-    let has_dock = arrangement.picture != Picture::Stage && shows_dock(&controller, &page);
+    // The strip stands directly above the flow, or above the only picture.
+    let has_strip = screen.has_stage() && !offer.shows_puzzle && has_strip(&controller, &page, arrangement);
+    let is_between = arrangement.picture == Picture::Both;
+    let strip_if = |is_here: bool| (has_strip && is_here).then(|| strip(&controller, &page, arrangement));
     use_authors_chain(&controller, &page, None);
     use_later_part(Part::Panels);
-    let class = classes!(
-        "app",
-        screen_class(&page),
-        arrangement.classes(),
-        has_dock.then_some("has-dock"),
-        editor.map(|_| "is-writing")
-    );
+    let class = classes!("app", screen_class(&page), arrangement.classes(), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={regions.digest.clone()}>
             if screen.has_stage() {
-                {skip_link(page.lang)}
+                {before_header(skip_link(page.lang))}
             }
             {top(&controller, &page, arrangement)}
             if let Some(editor) = editor {
@@ -93,17 +92,15 @@ pub fn App() -> Html {
                     {puzzle(&regions, &page)}
                 </main>
             } else if screen.has_stage() {
-                {stage(&regions, &page, arrangement, flow_in(Picture::Flow))}
+                {stage(&regions, &page, arrangement, strip_if(!is_between), flow_in(Picture::Flow))}
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang}
                     skips_events={page.stage_scope() == StageScope::Values && screen.narrated().is_some()} />
             }
-            if has_dock {
-                {dock(&controller, &page)}
-            }
+            {strip_if(is_between)}
             {(*panel).clone()}
             {flow_in(Picture::Both).unwrap_or_default()}
             if arrangement.has_transport {
-                {transport(&TransportProps::new(&controller, &page))}
+                {transport(&TransportProps::new(&controller, &page), offer.has_step_button.then(|| arrangement.why_button(&controller, page.lang)))}
             }
             {in_one_frame(&controller, &page)}
             if page.lecture {
@@ -146,8 +143,8 @@ fn top(controller: &RunController, page: &PageState, arrangement: Arrangement) -
         Screen::Welcome => Html::default(),
         Screen::Playground => header(&props, page, arrangement),
         Screen::Plan => part::tools(|| super::plan::screen(controller, page)),
-        Screen::Course(screen @ (CourseScreen::Puzzle(_) | CourseScreen::Puzzles)) => {
-            part::puzzles(|| super::puzzle::top(controller, screen, page.lang))
+        Screen::Course(screen @ (CourseScreen::Puzzle(_) | CourseScreen::Puzzles | CourseScreen::Ending(_))) => {
+            part::puzzles(|| super::puzzle::top(controller, screen, page))
         }
         Screen::Course(CourseScreen::Practice(chapter)) => {
             part::practice(|| super::practice::screen(controller, page, chapter))
@@ -157,7 +154,13 @@ fn top(controller: &RunController, page: &PageState, arrangement: Arrangement) -
 }
 
 /// `flow` takes the place of the stage.
-fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Option<Html>) -> Html {
+fn stage(
+    regions: &Regions,
+    page: &PageState,
+    arrangement: Arrangement,
+    strip: Option<Html>,
+    flow: Option<Html>,
+) -> Html {
     let (controller, shown) = (&regions.controller, &page.shown);
     let offer = page.offer();
     let has_tools = if arrangement.picture == Picture::Flow { offer.has_tools_in_flow } else { offer.has_tools };
@@ -168,14 +171,15 @@ fn stage(regions: &Regions, page: &PageState, arrangement: Arrangement, flow: Op
         <main class="stage-area" aria-label={ShellLabels::of(page.lang).stage}>
             if let Some(address) = page.card_address().filter(|_| offer.shows_way_to_card) {
                 <div class="run-bar to-card"><a class="button" href={format!("#{address}")}>{icon(Icon::Undo)}{PracticeLink::of(page.lang).back}</a></div>
-            } else if offer.shows_run_bar {
-                {run_bar(&HeaderProps::new(controller, page), arrangement)}
+            } else if offer.shows_run_bar && (!shown.facts.is_live || arrangement.picture == Picture::Both || !holds_caption(page)) {
+                {run_bar(&HeaderProps::new(controller, page), page)}
             } else if page.screen.level().is_some() {
                 <div class="level-bar">{arrangement.picture_switch(controller, page.lang)}{arrangement.why_button(controller, page.lang)}</div>
             }
             if offer.shows_heading {
                 {stage_heading(regions, page)}
             }
+            {strip}
             // A lesson has this switch in its header.
             if arrangement.has_course_switch && offer.shows_heading {
                 <div class="level-bar">
@@ -230,7 +234,7 @@ fn stage_heading(regions: &Regions, page: &PageState) -> Html {
         <>
             {active_lab_chips(shown, page.lang, Some(controller))}
             {verdict::alerts(controller, page)}
-            {regions.caption_and_exercise(page, || caption(controller, page), next)}
+            {regions.caption_and_exercise(page, || if holds_caption(page) { Html::default() } else { caption(controller, page) }, next)}
         </>
     }
 }

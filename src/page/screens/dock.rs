@@ -1,7 +1,7 @@
-//! The dock beside the flow. It offers the run's outcomes, and lists the steps of the chain that is open.
+//! The steps of the chain that is open. They stand in the strip, in a puzzle's foot, or below a frame's picture.
 
 use super::flow::can_ask_why;
-use super::outcome::{title, use_outcomes};
+use super::outcome::title;
 use super::regions::has_part;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
@@ -16,6 +16,7 @@ use paxos_presentation::drawing::logs::{
     MAX_SERVERS_IN_COLUMN, MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend,
 };
 use paxos_presentation::explain::chain::ChainWriter;
+use paxos_presentation::explain::tries::told;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::chain::ChainLabels;
 use paxos_presentation::i18n::fill::fill;
@@ -24,13 +25,11 @@ use paxos_session::history::value_colors::ValueColors;
 use paxos_session::part::Part;
 use paxos_session::views::figure::Subject;
 use paxos_session::views::outline::Outline;
-use paxos_session::why::{Chain, Link, Step};
+use paxos_session::why::{Chain, Link};
 use paxos_session::{Session, View, part};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The dock offers this many of the last outcomes. The flow has the earlier ones.
-const MAX_OFFERED_OUTCOMES: usize = 12;
 const MIN_WIDTH_WITH_LOGS: f64 = 1_100.0;
 
 /// An author's chain shows even where the reader may ask for no other.
@@ -70,18 +69,16 @@ pub fn dock(controller: &RunController, page: &PageState) -> Html {
     let outline = Shared::from(controller.read(Session::outline));
     let mut inquiry = page.workbench.inquiry.clone();
     inquiry.is_sealed |= inquiry.is_authored() && !can_ask_why(controller, page);
-    part::panels(
-        || html! { <Dock controller={controller.clone()} {outline} {inquiry} is_playing={page.playing} lang={page.lang} /> },
-    )
+    part::panels(|| html! { <Dock controller={controller.clone()} {outline} {inquiry} lang={page.lang} /> })
 }
 
 /// Renders the open chain without the dock, for a lesson's verdict. Nothing in it leads to another question.
 pub fn chain_steps(controller: &RunController, page: &PageState) -> Html {
     let Some(chain) = page.workbench.inquiry.chain() else { return Html::default() };
     part::panels(|| {
-        let writer = ChainWriter { protocol: page.shown.view.protocol, lang: page.lang };
+        let writer = controller.chain_writer(page.lang);
         let colors = page.shown.history.read(|history| history.value_colors());
-        let painter = DockPainter { controller, writer, colors, logs: Rc::default() };
+        let painter = DockPainter { controller, writer, colors, logs: Rc::default(), own_steps: 0 };
         let steps = chain.links.iter().enumerate().map(|(index, link)| painter.step(index, link, Click::Nothing));
         html! { <div class="dock verdict-chain"><ol aria-label={ChainLabels::of(page.lang).why}>{for steps}</ol></div> }
     })
@@ -92,14 +89,12 @@ struct DockProps {
     controller: RunController,
     outline: Shared<Outline>,
     inquiry: Inquiry,
-    is_playing: bool,
     lang: Lang,
 }
 
 #[component]
-fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps) -> Html {
+fn Dock(DockProps { controller, outline, inquiry, lang }: &DockProps) -> Html {
     let words = ChainLabels::of(*lang);
-    let outcomes = use_outcomes(outline, *is_playing).filter(|_| !inquiry.is_waiting());
     use_focus(inquiry.chain(), inquiry.takes_focus);
     let root = use_node_ref();
     let width = use_size(&root).map(|(width, _)| width);
@@ -118,7 +113,7 @@ fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps
     });
     let class = classes!(
         "dock",
-        inquiry.chain().map(|_| "is-open"),
+        "is-open",
         (!logs.is_empty()).then_some("has-logs"),
         is_strip.then_some("is-strip"),
         (is_strip && view.node_count <= MAX_SERVERS_IN_COLUMN).then_some("fits-column")
@@ -126,30 +121,18 @@ fn Dock(DockProps { controller, outline, inquiry, is_playing, lang }: &DockProps
     let painter = DockPainter {
         controller,
         logs,
-        writer: ChainWriter { protocol: view.protocol, lang: *lang },
+        // An earlier edit may be that of the link's sender, but all edits of a puzzle are the player's.
+        own_steps: if controller.offer().shows_puzzle { usize::MAX } else { usize::from(inquiry.is_about_edit()) },
+        writer: controller.chain_writer(*lang),
         colors: outline.history().map(|history| history.value_colors()).unwrap_or_default(),
-    };
-    let offered = outcomes.as_ref().map_or(&[][..], |all| &all[all.len().saturating_sub(MAX_OFFERED_OUTCOMES)..]);
-    let note = match &outcomes {
-        None if *is_playing => words.use_flow,
-        None => words.reading,
-        Some(_) => words.no_outcome,
     };
     html! {
         <section ref={root} {class} id="dock" tabindex="-1" aria-label={words.why}
-            onkeydown={painter.on_key(inquiry.chain().is_some())}>
-            <b class="dock-name">{words.why}</b>
+            onkeydown={on_key}>
             <div class="dock-chain" aria-live="polite">{inquiry.chain().map(|chain| painter.chain(chain, inquiry, has_strip))}</div>
-            if inquiry.chain().is_some() {
-                {painter.buttons(inquiry)}
-                if is_strip {
-                    <p class="dock-key">{legend(view.protocol, *lang)}{" "}{LogPanelWords::of(*lang).key}</p>
-                }
-            } else {
-                <div class="dock-outcomes" role="group" aria-label={words.outcomes}>
-                    {for offered.iter().map(|outcome| painter.offer(outcome))}
-                    if offered.is_empty() { <p>{note}</p> }
-                </div>
+            {painter.buttons(inquiry)}
+            if is_strip {
+                <p class="dock-key">{legend(view.protocol, *lang)}{" "}{LogPanelWords::of(*lang).key}</p>
             }
         </section>
     }
@@ -185,17 +168,22 @@ fn step_id(index: usize) -> String {
     format!("dock-step-{index}")
 }
 
-/// A chain that the user has asked for takes the focus. A closed one leaves it in the dock, if its buttons had it.
+/// A chain that the user has asked for takes the focus. A closed one leaves it in the strip, if its buttons had it.
 #[hook]
 fn use_focus(chain: Option<&Shared<Chain>>, is_asked: bool) {
-    let was_open = use_mut_ref(|| false);
-    use_effect_with(chain.cloned(), move |chain| {
-        if chain.is_some() && is_asked {
+    use_effect_with(chain.cloned(), move |_| {
+        if is_asked {
             platform::focus(&step_id(0));
-        } else if chain.is_none() && *was_open.borrow() && !platform::has_focus() {
-            platform::focus("dock");
         }
-        was_open.replace(chain.is_some());
+    });
+    use_effect_with((), |()| {
+        || {
+            platform::soon(|| {
+                if !platform::has_focus() {
+                    platform::focus("strip");
+                }
+            })
+        }
     });
 }
 
@@ -205,6 +193,8 @@ struct DockPainter<'a> {
     colors: ValueColors,
     /// The logs at each step, if the chain compares entries.
     logs: Rc<Vec<Html>>,
+    /// This many of the first steps may be the user's own edits.
+    own_steps: usize,
 }
 
 impl DockPainter<'_> {
@@ -213,14 +203,7 @@ impl DockPainter<'_> {
         Callback::from(move |_| controller.dispatch(WorkbenchAction::Why(action())))
     }
 
-    fn offer(&self, outcome: &Step) -> Html {
-        let title = self.writer.heading(outcome).title;
-        let outcome = outcome.clone();
-        let onclick = self.sends(move || WhyAction::Ask(Question::About(outcome.clone())));
-        html! { <button type="button" class="button" {onclick}><span>{colored(&title, &self.colors)}</span></button> }
-    }
-
-    /// The headline stands above the flow, so only screen readers get it here.
+    /// Only screen readers get the headline here.
     fn chain(&self, chain: &Chain, inquiry: &Inquiry, has_strip: bool) -> Html {
         let click = |link: &Link| match link.goes_deeper && !inquiry.is_sealed {
             _ if has_strip => Click::Opens,
@@ -268,7 +251,10 @@ impl DockPainter<'_> {
 
     fn step(&self, index: usize, link: &Link, click: Click) -> Html {
         let step = link.step.clone();
-        let sentence = self.writer.sentence(&step);
+        let sentence = match index < self.own_steps {
+            true => self.controller.read(|run| told(run, link, self.writer)),
+            false => self.writer.sentence(&step),
+        };
         let (title, onclick) = match click {
             Click::Nothing => None,
             Click::AsksAgain => Some((
@@ -293,20 +279,17 @@ impl DockPainter<'_> {
             </li>
         }
     }
+}
 
-    /// The arrow keys move between the steps.
-    fn on_key(&self, is_open: bool) -> Option<Callback<KeyboardEvent>> {
-        let on_key = |event: KeyboardEvent| {
-            let index = event.target_dyn_into::<web_sys::Element>().and_then(|it| it.get_attribute("data-step"));
-            let Some(index) = index.and_then(|index| index.parse::<usize>().ok()) else { return };
-            let next = match event.key().as_str() {
-                "ArrowLeft" | "ArrowUp" => index.saturating_sub(1),
-                "ArrowRight" | "ArrowDown" => index + 1,
-                _ => return,
-            };
-            event.prevent_default();
-            platform::focus(&step_id(next));
-        };
-        is_open.then(|| Callback::from(on_key))
-    }
+/// The arrow keys move between the steps.
+fn on_key(event: KeyboardEvent) {
+    let index = event.target_dyn_into::<web_sys::Element>().and_then(|it| it.get_attribute("data-step"));
+    let Some(index) = index.and_then(|index| index.parse::<usize>().ok()) else { return };
+    let next = match event.key().as_str() {
+        "ArrowLeft" | "ArrowUp" => index.saturating_sub(1),
+        "ArrowRight" | "ArrowDown" => index + 1,
+        _ => return,
+    };
+    event.prevent_default();
+    platform::focus(&step_id(next));
 }

@@ -7,10 +7,10 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
 use paxos_engine::sim::Command;
+use paxos_presentation::explain::tries::deed;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::headline_sentence;
-use paxos_presentation::i18n::naming::command_name;
 use paxos_presentation::i18n::navigation::GreetingWords;
 use paxos_presentation::i18n::verdict::VerdictWords;
 use paxos_session::edits::{EditSearch, Previewer};
@@ -29,13 +29,14 @@ pub fn greeting(controller: &RunController, moves: &[Command], page: &PageState)
     let is_told = !controller.read(Session::outline).marks.iter().any(is_ahead);
     let previewer = controller.read(Session::previewer).filter(|_| is_told).map(Shared::from);
     let (words, omitted) = (GreetingWords::of(lang), moves.len().saturating_sub(MAX_LISTED_MOVES));
+    let (writer, colors) = (controller.chain_writer(lang), page.shown.history.read(|history| history.value_colors()));
     let sends = |action: fn() -> WorkbenchAction| controller.callback(move |controller| controller.dispatch(action()));
     html! {
         <div class="caption live greeting">
             <p>
                 {words.moves}
                 for (index, command) in moves.iter().take(MAX_LISTED_MOVES).enumerate() {
-                    {" "}<span><b>{index + 1}</b>{" "}{command_name(lang, command)}</span>
+                    {" "}<span><b>{index + 1}</b>{" "}{colored(&deed(command, writer), &colors)}</span>
                 }
                 if omitted > 0 {
                     {" "}{fill(VerdictWords::of(lang).more_moves, &[("count", &omitted)])}

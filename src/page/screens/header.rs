@@ -1,20 +1,24 @@
-//! The page header: the protocol and the buttons that act on the whole run. Below it, the run's title and verdict.
+//! What *Just play* adds to the site's header, and below that the run's title and verdict.
 
-use super::more::more;
+use super::editor;
 use super::protocol_switch::protocol_switch;
-use super::{course, editor};
+use super::tools_menu::tools_menu;
+use crate::page::controls::transport::{TransportProps, branch_list};
 use crate::page::controls::verdict;
 use crate::page::effects::RunController;
 use crate::page::state::arrangement::Arrangement;
-use crate::page::state::route::CourseScreen;
-use crate::page::state::{Dialog, DisplayedRun, PageState, Theme};
+use crate::page::state::workbench::Picture;
+use crate::page::state::{Dialog, DisplayedRun, PageState};
 use crate::page::widgets::glossary::with_glossary;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::menu::{Menu, MenuPanel};
+use crate::page::widgets::site_header::in_header;
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::WelcomeWords;
+use paxos_presentation::i18n::course::PlaceWords;
 use paxos_presentation::i18n::editor::EditorLabels;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::command_name;
+use paxos_presentation::i18n::navigation::NavigationWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -24,8 +28,6 @@ pub struct HeaderProps {
     pub controller: RunController,
     pub shown: Rc<DisplayedRun>,
     pub lang: Lang,
-    pub theme: Theme,
-    pub pause_at_captions: bool,
     /// While the editor is open: whether its text offers undo, and redo.
     pub text_history: Option<[bool; 2]>,
     /// While the editor is open: whether it shows only the code.
@@ -36,13 +38,10 @@ pub struct HeaderProps {
 
 impl HeaderProps {
     pub fn new(controller: &RunController, page: &PageState) -> Self {
-        let PageState { lang, theme, pause_at_captions, .. } = *page;
         Self {
             controller: controller.clone(),
             shown: page.shown.clone(),
-            lang,
-            theme,
-            pause_at_captions,
+            lang: page.lang,
             text_history: page.editor.as_ref().map(|editor| editor.history.offers()),
             shows_code: page.editor.as_ref().map(|editor| editor.shows_code),
             undoes_edit: controller.read(paxos_session::Session::undoes_edit),
@@ -51,35 +50,33 @@ impl HeaderProps {
 }
 
 pub fn header(props: &HeaderProps, page: &PageState, arrangement: Arrangement) -> Html {
-    let words = ShellLabels::of(props.lang);
-    html! {
-        <header class="header main-bar">
-            <div class="header-side">
-                <h1 class="brand">{words.name}</h1>
-                {protocol_switch(&props.controller, &props.shown.view, props.lang)}
-            </div>
-            if props.controller.read(paxos_session::Session::has_puzzle) {
-                <span></span>
-            } else {
-                {arrangement.picture_switch(&props.controller, props.lang)}
-            }
-            <div class="header-side">
-                <button type="button" class="button quiet course-button" onclick={|_| course::go(CourseScreen::Contents)}>{WelcomeWords::of(props.lang).course}</button>
-                {more(props, page, arrangement)}
-                <button type="button" class="button primary share-button" aria-haspopup="dialog" aria-label={words.share}
-                    onclick={opens(props, Dialog::Share)}>{icon(Icon::Share)}<span>{words.share}</span></button>
-            </div>
-        </header>
-    }
+    let (words, offer) = (ShellLabels::of(props.lang), page.offer());
+    let has_tool_row = !offer.shows_puzzle
+        && if arrangement.picture == Picture::Flow { offer.has_tools_in_flow } else { offer.has_tools };
+    // A friend who opens a puzzle needs the name of the site more than a choice of protocols.
+    let is_sent = offer.shows_puzzle && page.editor.is_none();
+    in_header(html! {
+        <div class={classes!("play-bar", has_tool_row.then_some("has-tool-row"), is_sent.then_some("is-sent"))}>
+            <h1 class="visually-hidden">{PlaceWords::of(props.lang).play}</h1>
+            {protocol_switch(&props.controller, &props.shown.view, arrangement, props.lang)}
+            <button type="button" class="button quiet examples-button" aria-haspopup="dialog" onclick={opens(props, Dialog::Gallery)}>
+                {NavigationWords::of(props.lang).examples}
+            </button>
+            if !offer.shows_puzzle { {arrangement.picture_switch(&props.controller, props.lang)} }
+            {tools_menu(&props.controller, page, false)}
+            <button type="button" class="button primary share-button" aria-haspopup="dialog" aria-label={words.share}
+                onclick={opens(props, Dialog::Share)}>{icon(Icon::Share)}<span>{words.share}</span></button>
+        </div>
+    })
 }
 
 /// Renders the first row of the stage.
-pub fn run_bar(props: &HeaderProps, arrangement: Arrangement) -> Html {
+pub fn run_bar(props: &HeaderProps, page: &PageState) -> Html {
     let words = ShellLabels::of(props.lang);
     let labels = EditorLabels::of(props.lang);
     let title = bilingual(props.lang, &props.shown.facts.title).unwrap_or(words.untitled).to_owned();
     html! {
-        <div class={classes!("run-bar", (props.shown.facts.is_live && props.shows_code.is_none()).then_some("is-live"))}>
+        <div class={classes!("run-bar", props.shown.facts.is_live.then_some("is-live"))}>
             <button type="button" class="button quiet scenario-button" aria-haspopup="dialog" onclick={opens(props, Dialog::Gallery)}
                 aria-label={fill(words.choose_scenario, &[("title", &title)])}>
                 <span class="ellipsis">{title}</span>{icon(Icon::Down)}
@@ -90,13 +87,12 @@ pub fn run_bar(props: &HeaderProps, arrangement: Arrangement) -> Html {
                     {icon(Icon::Code)}<span>{labels.code}</span>
                 </button>
             }
-            {arrangement.why_button(&props.controller, props.lang)}
-            {verdict_chip(words, props, opens(props, Dialog::Properties))}
+            {verdict_chip(&props.controller, page)}
         </div>
     }
 }
 
-pub(super) fn opens(props: &HeaderProps, dialog: Dialog) -> Callback<MouseEvent> {
+fn opens(props: &HeaderProps, dialog: Dialog) -> Callback<MouseEvent> {
     props.controller.callback(move |controller| controller.open_dialog(dialog.clone()))
 }
 
@@ -106,12 +102,14 @@ fn cluster_text(words: &ShellLabels, props: &HeaderProps) -> Html {
     if props.shown.view.position > 0 { with_glossary(props.lang, &text) } else { text.into() }
 }
 
-fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<MouseEvent>) -> Html {
-    let (holds, text) = match props.shown.view.position {
-        0 => words.verdict(&props.shown.view, props.lang),
-        _ => verdict::of_both_runs(&props.shown, props.lang),
+pub(super) fn verdict_chip(controller: &RunController, page: &PageState) -> Html {
+    let words = ShellLabels::of(page.lang);
+    let onclick = controller.callback(|controller| controller.open_dialog(Dialog::Properties));
+    let (holds, text) = match page.shown.view.position {
+        0 => words.verdict(&page.shown.view, page.lang),
+        _ => verdict::of_both_runs(&page.shown, page.lang),
     };
-    let (class, sign) = if holds { ("ok", Icon::Check) } else { ("bad", Icon::Cross) };
+    let (class, sign) = if holds { ("ok", Icon::Shield) } else { ("bad", Icon::Cross) };
     html! {
         <button type="button" class={classes!("chip", "verdict-chip", class)} aria-haspopup="dialog" {onclick} title={text.clone()}
             aria-label={fill(words.details, &[("text", &text)])}>
@@ -123,6 +121,18 @@ fn verdict_chip(words: &ShellLabels, props: &HeaderProps, onclick: Callback<Mous
 pub fn undo_buttons(props: &HeaderProps) -> Html {
     let button = |is_undo, sign| history_button(props, is_undo, "button icon-button", icon(sign));
     html! { <span class="button-pair">{button(true, Icon::Undo)}{button(false, Icon::Redo)}</span> }
+}
+
+/// Renders the menu beside *Undo*.
+pub(super) fn history_menu(props: &HeaderProps, page: &PageState) -> Html {
+    let (inside, transport) = (props.clone(), TransportProps::new(&props.controller, page));
+    let panel = MenuPanel::new(move || {
+        let words = ShellLabels::of(inside.lang);
+        html! { <>{history_button(&inside, false, "menu-item", words.redo.into())}<hr /><p class="dim">{words.branches}</p>{branch_list(&transport)}</> }
+    });
+    let count = props.shown.view.branches.len();
+    let face = html! { <>if count > 1 { <span>{props.shown.view.branch + 1}{"/"}{count}</span> }{icon(Icon::Down)}</> };
+    html! { <Menu id="history" name={NavigationWords::of(props.lang).history} {face} class="history-button" {panel} /> }
 }
 
 /// Renders undo or redo, named after the command that it affects.

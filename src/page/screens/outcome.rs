@@ -8,6 +8,7 @@ use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{MAX_SHORT_RUN_EVENTS, PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::menu::{Menu, MenuPanel};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
 use paxos_presentation::course::lesson_number;
@@ -24,12 +25,14 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The menu offers this many of the last outcomes. The flow has the earlier ones.
+const MAX_OFFERED_OUTCOMES: usize = 12;
 /// Reading a longer run again, whenever it grows, would slow playback down.
 const MAX_EVENTS_READ_WHILE_PLAYING: usize = 3_000;
 
 /// Returns the outcomes of a run, once it has been read.
 #[hook]
-pub(super) fn use_outcomes(outline: &Shared<Outline>, is_playing: bool) -> Option<Rc<[Step]>> {
+fn use_outcomes(outline: &Shared<Outline>, is_playing: bool) -> Option<Rc<[Step]>> {
     type Job = (Shared<Outline>, OnceCell<Rc<[Step]>>);
     fn advance((outline, found): &Job) -> bool {
         let outcomes = outline.read_chains(&mut Slice::default(), |chains| chains.outcomes());
@@ -66,7 +69,7 @@ pub fn inquiry(controller: &RunController, page: &PageState) -> Option<Html> {
 fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
     let inquiry = &page.workbench.inquiry;
     let view = &page.shown.view;
-    let writer = ChainWriter { protocol: view.protocol, lang: page.lang };
+    let writer = controller.chain_writer(page.lang);
     let colors = page.shown.history.read(|history| history.value_colors());
     let is_luck = inquiry.consequence().is_some_and(|consequence| consequence.is_luck);
     html! {
@@ -113,6 +116,49 @@ fn why_button(controller: &RunController, question: Question, lang: Lang) -> Htm
     html! { <>{" "}<button type="button" class="ask-why" aria-label={words.ask_name} {onclick}>{words.ask}</button></> }
 }
 
+/// Renders the menu that lists the run's outcomes.
+pub fn outcomes_menu(controller: &RunController, page: &PageState) -> Html {
+    if !(has_part(Part::Panels) && can_ask_why(controller, page)) {
+        return Html::default();
+    }
+    let (words, controller) = (ChainLabels::of(page.lang), controller.clone());
+    let (is_playing, lang) = (page.playing, page.lang);
+    let face = html! { <><span>{words.ask}</span>{icon(Icon::Down)}</> };
+    let panel = MenuPanel::new(move || {
+        let outline = Shared::from(controller.read(Session::outline));
+        part::panels(|| html! { <Outcomes controller={controller.clone()} {outline} {is_playing} {lang} /> })
+    });
+    html! { <Menu id="outcomes" name={words.outcomes} {face} class="quiet outcomes-button" {panel} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct OutcomesProps {
+    controller: RunController,
+    outline: Shared<Outline>,
+    is_playing: bool,
+    lang: Lang,
+}
+
+#[component]
+fn Outcomes(OutcomesProps { controller, outline, is_playing, lang }: &OutcomesProps) -> Html {
+    let words = ChainLabels::of(*lang);
+    let outcomes = use_outcomes(outline, *is_playing);
+    let offered = outcomes.as_ref().map_or(&[][..], |all| &all[all.len().saturating_sub(MAX_OFFERED_OUTCOMES)..]);
+    let note = match &outcomes {
+        None if *is_playing => words.use_flow,
+        None => words.reading,
+        Some(_) => words.no_outcome,
+    };
+    let colors = outline.history().map(|history| history.value_colors()).unwrap_or_default();
+    let offer = |outcome: &Step| {
+        let title = controller.chain_writer(*lang).heading(outcome).title;
+        let question = Question::About(outcome.clone());
+        let onclick = controller.callback(move |controller| controller.ask_why(question.clone()));
+        html! { <button type="button" class="menu-item" data-closes="" {onclick}><span>{colored(&title, &colors)}</span></button> }
+    };
+    html! { <><p class="dim">{if offered.is_empty() { note } else { words.outcomes }}</p>{for offered.iter().map(offer)}</> }
+}
+
 /// Renders the last outcome up to the cursor, with the sentence about the last event below it.
 pub fn with_last_outcome(controller: &RunController, page: &PageState, event: Html) -> Html {
     if !(has_part(Part::Panels) && can_ask_why(controller, page)) {
@@ -144,7 +190,7 @@ fn LastOutcome(props: &LastOutcomeProps) -> Html {
     let Some(outcome) = outcomes.iter().rfind(is_news) else {
         return html! { <p class="commentary">{children.clone()}</p> };
     };
-    let writer = ChainWriter { protocol: controller.shown().view.protocol, lang: *lang };
+    let writer = controller.chain_writer(*lang);
     let heading = writer.heading(outcome);
     let sentence = fill(ChainLabels::of(*lang).outcome, &[("title", &heading.title)]);
     // The note belongs to the outcome, so it gives way as soon as something else happens.

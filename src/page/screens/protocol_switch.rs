@@ -1,36 +1,34 @@
-//! The header's first menu: a live cluster of each protocol, the examples, and a new run.
+//! The header's first menu: a live cluster of each protocol, a new run, and the panel below the stage.
 
-use crate::page::browser::loader;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
-use crate::page::state::parts::PartSet;
+use crate::page::state::arrangement::Arrangement;
 use crate::page::state::{Dialog, live};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::navigation::{LiveWords, NavigationWords};
+use paxos_presentation::i18n::navigation::NavigationWords;
+use paxos_presentation::i18n::panels::PanelWords;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_protocols::with_protocol;
-use paxos_session::part::Part;
-use paxos_session::scenario::{gallery_of, parse};
-use paxos_session::{View, part};
+use paxos_session::View;
 use yew::{Html, html};
 
 fn title(protocol: ProtocolName, lang: Lang) -> &'static str {
     with_protocol!(protocol, P => P::short_title(lang))
 }
 
-pub fn protocol_switch(controller: &RunController, view: &View, lang: Lang) -> Html {
+pub fn protocol_switch(controller: &RunController, view: &View, arrangement: Arrangement, lang: Lang) -> Html {
     let (words, controller, current) = (NavigationWords::of(lang), controller.clone(), view.protocol);
     let size = fill(words.servers, &[("count", &view.node_count)]);
     let name = fill(words.protocol, &[("protocol", &title(current, lang)), ("servers", &size)]);
     let face = html! { <><b class="ellipsis">{title(current, lang)}</b>{" "}<span class="dim">{size}</span>{icon(Icon::Down)}</> };
-    html! { <Menu id="protocols" {name} {face} class="protocol-button" panel={MenuPanel::new(move || panel(&controller, current, lang))} /> }
+    html! { <Menu id="protocols" {name} {face} class="protocol-button" panel={MenuPanel::new(move || panel(&controller, current, arrangement, lang))} /> }
 }
 
-fn panel(controller: &RunController, current: ProtocolName, lang: Lang) -> Html {
+fn panel(controller: &RunController, current: ProtocolName, arrangement: Arrangement, lang: Lang) -> Html {
     let words = NavigationWords::of(lang);
     let servers = controller.shown().view.node_count;
     let is_built_in = ProtocolName::built_in().any(|protocol| protocol == current);
@@ -59,10 +57,17 @@ fn panel(controller: &RunController, current: ProtocolName, lang: Lang) -> Html 
                     {words.cluster_size}<span class="switch">{for live::SIZES.map(size)}</span>
                 </div>
                 <hr />
-                <button type="button" class="menu-item" data-closes="" onclick={controller.callback(open_story)}>{LiveWords::of(lang).story}</button>
             }
-            {opens(words.examples, Dialog::Gallery)}
+            <div class="narrow-only">{opens(words.examples, Dialog::Gallery)}</div>
             {opens(ShellLabels::of(lang).new_run, Dialog::NewRun)}
+            if controller.has_previous() {
+                <button type="button" class="menu-item" data-closes="" onclick={controller.callback(RunController::back_to_previous)}>
+                    {PanelWords::of(lang).go_back}
+                </button>
+            }
+            if controller.shown().view.log.is_some() {
+                <hr />{arrangement.log_item(controller, with_protocol!(current, P => P::panel_name(lang)))}
+            }
         </>
     }
 }
@@ -72,13 +77,4 @@ fn switch_to(controller: &RunController, protocol: ProtocolName, servers: u8) {
     if !(shown.facts.is_live && shown.view.protocol == protocol && shown.view.node_count == servers) {
         controller.open_example(live::scenario(protocol, servers));
     }
-}
-
-fn open_story(controller: &RunController) {
-    let (controller, protocol) = (controller.clone(), controller.shown().view.protocol);
-    loader::load(PartSet::of([Part::Gallery]), move || {
-        if let Some(scenario) = part::gallery(|| gallery_of(protocol).next()).and_then(|it| parse(it.text).ok()) {
-            controller.open_example(scenario);
-        }
-    });
 }

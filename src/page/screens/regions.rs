@@ -3,10 +3,12 @@
 use super::comparison::{StagesProps, inspected_run, inspected_run_name, stages};
 use super::exercise::{ExercisePanel, replaces_caption};
 use super::guide::{self, Candidates};
-use super::header::{HeaderProps, history_button};
+use super::header::{HeaderProps, history_button, history_menu};
+use super::tools_menu::tools_menu;
 use crate::page::browser::{loader, platform};
 use crate::page::controls::gestures::Gestures;
 use crate::page::controls::lab::lab_chips;
+use crate::page::controls::transport::{TransportProps, time_buttons};
 use crate::page::controls::verdict;
 use crate::page::effects::{RunController, look_ahead};
 use crate::page::panels::flow::loss_preview;
@@ -27,7 +29,7 @@ use paxos_engine::node::Quorums;
 use paxos_engine::sim::{Command, digest_text};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ToolWords;
-use paxos_presentation::i18n::course::WelcomeWords;
+use paxos_presentation::i18n::navigation::OperateWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part::{self, Part};
 use std::rc::Rc;
@@ -97,7 +99,9 @@ impl Regions {
     pub fn with_tools(&self, page: &PageState, hint: Option<AttrValue>, picture: Html) -> Html {
         let undo = (hint.is_some() && page.offer().has_undo_tool).then(|| {
             let face = html! { <>{icon(Icon::Undo)}{ToolWords::of(page.lang).undo}</> };
-            history_button(&HeaderProps::new(&self.controller, page), true, "undo-tool", face)
+            let props = HeaderProps::new(&self.controller, page);
+            let menus = || html! { <>{history_menu(&props, page)}{tools_menu(&self.controller, page, true)}</> };
+            html! { <>{history_button(&props, true, "undo-tool", face)}if page.embed.is_none() { {part::page(menus)} }</> }
         });
         html! {
             <Tools is_shown={hint.is_some()} hint={hint.unwrap_or_default()} armed={page.workbench.tool} on_arm={self.on_arm.clone()}
@@ -258,6 +262,7 @@ fn panel(regions: &Regions, page: &PageState, shown: &Rc<DisplayedRun>) -> Html 
     html! {
         <aside class="side" id="why" tabindex="0" aria-label={ShellLabels::of(page.lang).why}>
             {shown.tour.as_ref().and_then(|tour| guide::spoiler_cover(tour, page))}
+            if page.offer().has_step_button { {time_buttons(&TransportProps::new(&regions.controller, page))} }
             {run_name(page)}
             {inspector(&InspectorProps {
                 view: shown.view.clone(),
@@ -310,7 +315,7 @@ fn use_title(page: &PageState) {
     let words = ShellLabels::of(page.lang);
     let title = match page.screen.has_stage() {
         true => bilingual(page.lang, &page.shown.facts.title).map(str::to_owned),
-        false if page.screen == Screen::Plan => Some(WelcomeWords::of(page.lang).plan.to_owned()),
+        false if page.screen == Screen::Plan => Some(OperateWords::of(page.lang).plan.to_owned()),
         false => page.screen.in_course().map(|screen| screen.title(page.lang)),
     };
     use_effect_with((title, page.lang), move |(title, _)| match title {

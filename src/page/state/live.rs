@@ -7,7 +7,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ActionLabels;
 use paxos_presentation::i18n::navigation::LiveWords;
 use paxos_session::edits::{Change, Edit};
-use paxos_session::scenario::{Bilingual, Scenario, parse};
+use paxos_session::scenario::{Bilingual, Scenario, ScriptLine, Statement, parse};
 use paxos_session::views::outline::{Mark, MarkKind, Outline};
 use paxos_session::{ClientView, NodeView, Session, View};
 
@@ -17,6 +17,7 @@ const SETTINGS: &str = "latency 6..9\ntimeout 100";
 pub const SIZES: [u8; 3] = [3, 5, 7];
 /// The duel's seed for each size. The first value wins, and the loss of one, two or three `accept` messages turns that.
 const DUEL_SEEDS: [&str; 3] = ["seed 5", "seed 10", "seed 10"];
+const DUEL_TICKS: [u64; 2] = [0, 19];
 /// Playback waits for a rival this long before the choice. The `accept` messages are then in flight.
 const RIVAL_TICKS: u64 = 3;
 /// The search for a moment at which a late proposal wins goes back this far from the choice.
@@ -31,6 +32,17 @@ pub fn scenario(protocol: ProtocolName, servers: u8) -> Scenario {
     let text = format!("paxos 1\nprotocol {}\nnodes {servers}\n{SETTINGS}\n{seed}", protocol.word());
     let [en, zh] = Lang::ALL.map(|lang| Some(LiveWords::of(lang).title.to_owned()));
     Scenario { title: Bilingual { en, zh }, ..parse(&text).expect("the settings suit every built-in protocol") }
+}
+
+/// Returns a live cluster in which two values compete, and the loss of one message turns the outcome.
+pub fn duel(lang: Lang) -> Scenario {
+    let mut scenario = scenario(ProtocolName::default(), SIZES[0]);
+    let run = Session::new(scenario.clone());
+    for (tick, (node, value)) in DUEL_TICKS.into_iter().zip(offers(&run.outline(), &run.view(), lang)) {
+        let what = Statement::Command(Command::Propose { node, value, crash_after: None });
+        scenario.body.push(ScriptLine { at: Some(Moment::at_tick(tick)), what, line: 0 });
+    }
+    scenario
 }
 
 /// A link keeps the title, so a live cluster stays one after a reload.

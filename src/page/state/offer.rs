@@ -74,8 +74,8 @@ pub struct Offer {
     pub has_tools_in_flow: bool,
     /// The course has undo in its bar instead.
     pub has_undo_tool: bool,
-    /// The menu that adds a caption, a question or an exercise.
-    pub adds_lines: bool,
+    /// *This step* among the playback controls. Its panel takes the place of the time's menu.
+    pub has_step_button: bool,
     /// Whether the reader chooses the pictures and panels.
     pub has_workbench: bool,
     /// Whether the reader may ask why. A question that lies ahead, or a very long run, can still prevent that.
@@ -145,7 +145,7 @@ impl Situation {
             has_tools,
             has_tools_in_flow: has_tools && task != Task::Timed,
             has_undo_tool: place.is_playground(),
-            adds_lines: !self.is_watched() && (is_writing || !is_exercise),
+            has_step_button: place == Place::Playground && has_workbench,
             has_workbench,
             asks_why: has_workbench && !is_exercise && !has_comparison,
             shows_puzzle,
@@ -219,7 +219,9 @@ impl Place {
             Screen::Course(Exercise(..)) => Self::Exercise,
             Screen::Course(Dare(_) | Puzzle(_)) => Self::Challenge,
             Screen::Course(Level(_)) => Self::Level,
-            Screen::Course(Contents | Summary(_) | QuizResult | Glossary | Puzzles | Practice(_)) => Self::Document,
+            Screen::Course(Contents | Summary(_) | QuizResult | Glossary | Puzzles | Ending(_) | Practice(_)) => {
+                Self::Document
+            }
         }
     }
 }

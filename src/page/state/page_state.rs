@@ -195,6 +195,8 @@ pub enum Dialog {
     Mark,
     /// The list of keyboard shortcuts.
     Keys,
+    /// The rates of the network's faults.
+    Faults,
     /// The safety properties and their violations.
     Properties,
     Expectations,
@@ -245,6 +247,8 @@ pub enum Notice {
     Checked,
     /// Another run was opened. The user can return to the previous one.
     Opened,
+    /// A duel was opened, so that the user can make a puzzle of it.
+    MakePuzzle,
     /// The run could not be saved.
     NotKept(SaveProblem),
     /// The editor cannot write a line, because its text has an error.

@@ -114,8 +114,8 @@ impl PartSet {
 
     fn of_course_screen(screen: CourseScreen, loaded: Self) -> Self {
         match screen {
-            // These pages replay the questions of earlier lessons.
-            CourseScreen::Summary(_) | CourseScreen::QuizResult => {
+            // These pages replay earlier lessons or puzzles.
+            CourseScreen::Summary(_) | CourseScreen::QuizResult | CourseScreen::Ending(_) => {
                 Self::ALL.without(Self::of([Part::Practice, Part::Editor, Part::Check, Part::Print, Part::Tools]))
             }
             CourseScreen::Practice(_) => Self::of([Part::Practice]) | Self::of_protocol(ProtocolName::default()),
@@ -209,7 +209,10 @@ impl BitOr<Part> for PartSet {
 impl Dialog {
     /// Whether the dialog can play other runs than the open one.
     pub(crate) fn is_tool(&self) -> bool {
-        !matches!(self, Self::Keys | Self::Properties | Self::Expectations | Self::Flaws | Self::LinkTrouble(_))
+        !matches!(
+            self,
+            Self::Keys | Self::Faults | Self::Properties | Self::Expectations | Self::Flaws | Self::LinkTrouble(_)
+        )
     }
 }
 

@@ -89,11 +89,21 @@ impl Inquiry {
 
     /// Returns the outcome that an edit has undone, while the edit's own chain is open.
     pub fn ghost(&self) -> Option<&Ghost> {
-        self.ghost.as_ref().filter(|_| self.is_about_edit && self.chains.len() == 1)
+        self.ghost.as_ref().filter(|_| self.is_about_edit())
     }
 
     pub fn chain(&self) -> Option<&Shared<Chain>> {
         self.chains.last()
+    }
+
+    /// Whether the open chain follows an edit unasked. Any other chain fades the rest of the flow.
+    pub fn keeps_colors(&self) -> bool {
+        self.is_about_edit() && !self.takes_focus
+    }
+
+    /// Whether the open chain begins with the user's edit.
+    pub fn is_about_edit(&self) -> bool {
+        self.is_about_edit && self.chains.len() == 1
     }
 
     /// Whether the open chain is the author's.
@@ -104,10 +114,6 @@ impl Inquiry {
     /// Returns the index of the step whose moment the flow shows.
     pub fn shown_step(&self) -> Option<usize> {
         self.pointed.or(self.opened_step)
-    }
-
-    pub fn is_waiting(&self) -> bool {
-        self.waiting.is_some()
     }
 
     pub fn has_earlier_question(&self) -> bool {

@@ -41,7 +41,14 @@ pub enum Icon {
     Cluster,
     Split,
     Flow,
-    Menu,
+    Piece,
+    Book,
+    Cards,
+    Flag,
+    Waves,
+    Shield,
+    Slides,
+    Toolbox,
     Share,
     Bulb,
 }
@@ -95,7 +102,18 @@ impl Icon {
             }
             Icon::Split => "M2.8 3h10.4v10H2.8zM2.8 8.6h10.4",
             Icon::Flow => "M2.5 3h11M2.5 13h11M4.5 3 8 13l3.5-10",
-            Icon::Menu => "M2.5 4h11M2.5 8h11M2.5 12h11",
+            Icon::Piece => {
+                "M3.2 5.2H6c-1.2-3.8 4.4-3.8 3.2 0H12V8c3.2-1 3.2 3.4 0 2.4v3.2H3.2v-3.2c3.2 1 3.2-3.4 0-2.4z"
+            }
+            Icon::Book => {
+                "M8 4.4C6.4 3.2 4.4 3 2.4 3.4v8.8c2-.3 4-.2 5.6 1 1.6-1.2 3.6-1.3 5.6-1V3.4c-2-.4-4-.2-5.6 1zv8.8"
+            }
+            Icon::Cards => "M2.8 5.6h8v7.6h-8zM5.2 3.2h8v7.6",
+            Icon::Flag => "M4 14V2.5h8.5L10.5 5.5l2 3H4",
+            Icon::Waves => "M2 8h2.4L6 3.6l3.2 8.8L10.8 8H12M14 8h.01",
+            Icon::Shield => "M8 2l5 1.8V8c0 3-2.2 5-5 6-2.8-1-5-3-5-6V3.8zM5.8 8l1.6 1.6 2.8-3",
+            Icon::Slides => "M2.4 3.2h11.2v7.6H2.4zM8 10.8v2.8M5.6 13.6h4.8",
+            Icon::Toolbox => "M2.4 5.6h11.2v7.2H2.4zM6 5.6V3.2h4v2.4M2.4 8.8h11.2M8 8v2",
             Icon::Share => "M8 10V2.4M5.2 5 8 2.2 10.8 5M4.6 7.5H3v6h10v-6h-1.6",
             Icon::More => "M3 7.5v1M8 7.5v1M13 7.5v1",
             Icon::Large => "M9.6 2.8h3.6v3.6M6.4 13.2H2.8V9.6M13.2 2.8 9.6 6.4M2.8 13.2l3.6-3.6",

@@ -7,5 +7,6 @@ pub mod markup;
 pub mod measure;
 pub mod menu;
 pub(crate) mod segments;
+pub mod site_header;
 pub mod slices;
 pub mod values;

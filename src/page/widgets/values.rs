@@ -6,7 +6,9 @@ use paxos_session::history::value_colors::ValueColors;
 use yew::{Html, classes, html};
 
 fn class_of(text: &str, colors: &ValueColors) -> Option<[&'static str; 2]> {
-    DrawnValue::new(&Value::new(text).ok()?, colors).hue.map(hue_class)
+    let hue = |text: &str| DrawnValue::new(&Value::new(text).ok()?, colors).hue;
+    // A colour's name may begin a sentence.
+    hue(text).or_else(|| hue(&text.to_ascii_lowercase())).map(hue_class)
 }
 
 /// Bold type takes the place of the quotation marks.

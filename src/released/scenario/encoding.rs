@@ -218,7 +218,7 @@ fn released_statement(statement: &open::Statement) -> Option<Statement> {
         })),
         Open::Pick(label) => Statement::Pick(label.clone()),
         Open::Because(text) => Statement::Because(text.clone()),
-        #[allow(unreachable_patterns, reason = "a new variant crosses as text")]
+        // A newer variant crosses as text.
         _ => return None,
     })
 }

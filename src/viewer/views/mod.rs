@@ -21,10 +21,11 @@ use super::words::ViewerWords;
 use crate::page::browser::platform;
 use crate::page::browser::storage::BrowserStorage;
 use crate::page::effects::hooks::use_appearance;
-use crate::page::state::storage::settings::{self, Setting};
+use crate::page::state::Theme;
+use crate::page::state::storage::settings;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::site_header::{Choice, in_header, operate_tabs, use_choices};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::shell::ShellLabels;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -33,30 +34,25 @@ use yew::prelude::*;
 pub fn FilesPage() -> Html {
     let lang = use_state(|| settings::lang(&BrowserStorage, &platform::preferred_languages()));
     let status = use_state(|| ReaderStatus::Closed);
-    let theme = use_memo((), |_| settings::theme(&BrowserStorage));
+    let theme = use_state(|| settings::theme(&BrowserStorage));
     use_appearance(*lang, *theme);
     let words = ViewerWords::of(*lang);
     use_effect_with(words.title, |title| platform::set_page_title(&format!("{title} · Paxos Playground")));
     let setter = status.setter();
     use_effect_with((), move |_| bridge::listen(move |status| setter.set(status)));
-    let (other, set_lang) = (lang.pick(Lang::Zh, Lang::En), lang.setter());
-    let switch_lang = move |_| {
-        Setting::Lang(other).save(&BrowserStorage);
-        set_lang.set(other);
-    };
+    let (set_lang, set_theme) = (lang.setter(), theme.setter());
+    use_choices(Callback::from(move |choice| match choice {
+        Choice::Lang(lang) => set_lang.set(lang),
+        Choice::Theme(word) => set_theme.set(Theme::from_word(&word).unwrap_or_default()),
+        Choice::Keys | Choice::JustPlay | Choice::LastRun => {}
+    }));
+    let close =
+        html! { <button type="button" class="button" onclick={|_| bridge::close()}>{words.close_files}</button> };
+    let is_open = matches!(*status, ReaderStatus::Open { .. });
     html! {
         <div class="files">
-            <header class="header">
-                <a class="files-home" href="./">{"Paxos Playground"}</a>
-                <h1 class="files-title ellipsis">{words.title}</h1>
-                <span class="files-fill" />
-                if matches!(*status, ReaderStatus::Open { .. }) {
-                    <button type="button" class="button" onclick={|_| bridge::close()}>{words.close_files}</button>
-                }
-                <button type="button" class="button quiet" lang={other.tag()} onclick={switch_lang}>
-                    {ShellLabels::of(other).language_name}
-                </button>
-            </header>
+            {in_header(html! { <><h1 class="visually-hidden">{words.title}</h1>{is_open.then_some(close)}</> })}
+            {operate_tabs(*lang, false)}
             if let ReaderStatus::Open { number, example } = *status {
                 <OpenFiles key={number} lang={*lang} is_example={example} />
             } else {

@@ -80,22 +80,22 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     found.look(&page, "with a node down").await?;
     page.press("Escape").await?;
     page.gone("dialog", "n2").await?;
-    for section in ["Branches", "Faults", "Add"] {
-        crate::menus::open_section(&page, section).await?;
+    for menu in ["Tools", "Redo and branches", "Why?"] {
+        page.click("button", starts_with(menu)).await?;
+        found.look(&page, &format!("with the menu “{menu}”")).await?;
+        page.press("Escape").await?;
     }
-    found.look(&page, "with the menu “More”").await?;
-    page.press("Escape").await?;
-    page.gone("group", "More").await?;
     super::person::open_why(&page).await?;
     page.click("button", "Flow").await?;
     found.look(&page, "with the flow and Why").await?;
     page.click("button", "Stage").await?;
     let dialogs = [
-        (starts_with("Choose a scenario"), "Scenarios"),
+        (starts_with("Choose a scenario"), "Examples"),
         (containing(": details"), "Is it still correct?"),
         ("Share".into(), "Share"),
         ("New run".into(), "New run"),
         ("Bug lab".into(), "Bug lab"),
+        ("Faults".into(), "Faults"),
     ];
     for (button, dialog) in &dialogs {
         open_dialog(&page, button, dialog).await?;

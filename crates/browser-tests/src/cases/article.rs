@@ -6,15 +6,15 @@ use crate::page::{Page, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::Result;
 
-pub const CASES: &[Case] = cases![the_welcome_screen_leads_to_the_article];
+pub const CASES: &[Case] = cases![learn_leads_to_the_article];
 
-async fn the_welcome_screen_leads_to_the_article(fixture: Fixture) -> Result<()> {
+async fn learn_leads_to_the_article(fixture: Fixture) -> Result<()> {
     if !fixture.dist.join("articles").is_dir() {
         fixture.needs_split_build()?;
     }
     let page = fixture.blank(&Preferences { lang: "zh-CN".into(), ..Preferences::default() }).await?;
-    page.goto(&fixture.site.url("index.html")).await?;
-    page.click("link", "ZooKeeper 如何让副本保持一致").await?;
+    page.goto(&fixture.site.url("index.html#course/contents/4")).await?;
+    page.click("link", starts_with("ZooKeeper 如何让副本保持一致")).await?;
     page.find("heading", "一半不是多数").await?;
     page.click("link", "English").await?;
     a_phrase_moves_its_figure(&page).await?;

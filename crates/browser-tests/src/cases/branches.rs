@@ -2,7 +2,7 @@
 
 use super::person::{FIRST_END, command_node, listen, node_is, step_to, until_announced, until_moment};
 use crate::cases;
-use crate::menus::{open_section, reveal};
+use crate::menus::{open_branches, reveal};
 use crate::page::{Page, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
@@ -11,7 +11,7 @@ pub const CASES: &[Case] = cases![a_command_in_the_past_opens_a_branch, undo_and
 
 /// Checks what the menu says about the branches, and closes it.
 async fn branches_are(page: &Page, wanted: &str) -> Result<()> {
-    let found = open_section(page, "Branches").await?;
+    let found = open_branches(page).await?;
     ensure!(found == wanted, "the menu says “{found}”");
     page.press("Escape").await
 }
@@ -32,29 +32,29 @@ async fn a_command_in_the_past_opens_a_branch(fixture: Fixture) -> Result<()> {
     page.press("ArrowRight").await?;
     until_moment(&page, "42+1").await?;
 
-    open_section(&page, "Branches 2/2").await?;
+    open_branches(&page).await?;
     page.find("button", starts_with("Branch 2 crash n2")).await?;
     page.click("button", starts_with("Branch 1")).await?;
-    branches_are(&page, "Branches 1/2").await?;
+    branches_are(&page, "1/2").await?;
     node_is(&page, "n2", "n2, has promised").await?;
     page.press("End").await?;
     until_moment(&page, FIRST_END).await?;
     for node in ["n1", "n2", "n3"] {
         node_is(&page, node, "knows “value1”").await?;
     }
-    open_section(&page, "Branches").await?;
+    open_branches(&page).await?;
     page.click("button", starts_with("Branch 2")).await?;
-    branches_are(&page, "Branches 2/2").await?;
+    branches_are(&page, "2/2").await?;
     node_is(&page, "n2", "n2, down").await?;
 
     // Undoing a branch's first command removes the branch; redo restores it.
     page.press("Control+z").await?;
     until_announced(&page, "Undone: crash n2.").await?;
-    branches_are(&page, "Branches").await?;
+    branches_are(&page, "").await?;
     node_is(&page, "n2", "n2, has promised").await?;
     page.press("Control+Shift+z").await?;
     until_announced(&page, "Redone: crash n2.").await?;
-    branches_are(&page, "Branches 2/2").await?;
+    branches_are(&page, "2/2").await?;
     node_is(&page, "n2", "n2, down").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -40,8 +40,7 @@ async fn the_first_lesson_is_bare_and_ends_with_its_sentence(fixture: Fixture) -
         return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
             .then(() => document.querySelector('#narration').textContent)";
     let page = visit(&fixture, "").await?;
-    page.find("button", "Just play").await?;
-    page.click("button", "Start the course").await?;
+    super::course::open_first_lesson(&page).await?;
     page.find("button", "Go on").await?;
     let controls = page.text_of(CONTROLS).await?;
     ensure!(controls == "Back,Go on", "the first lesson shows {controls}");
@@ -63,19 +62,21 @@ async fn every_lesson_is_open_and_brings_its_panels(fixture: Fixture) -> Result<
         ("two-proposers", "Lesson 2.1", ".diagram"),
         ("after-a-crash", "Lesson 1.9", ""),
     ] {
-        let link = format!("return document.querySelector('.place-link[href$={lesson}]')");
+        let chapter = &label["Lesson ".len()..][..1];
+        page.click("link", starts_with(&format!("{chapter}. "))).await?;
+        let link = format!("return document.querySelector('a[href$={lesson}]')");
         page.element(page.until("the contents list the lesson", &link).await?)?.click().await?;
         page.says(label).await?;
         let shown = "['.transport', '.diagram', '.trees'].filter((it) => document.querySelector(it)).join()";
         page.until(&format!("{label} shows “{panels}”"), &format!("return {shown} === '{panels}'")).await?;
-        page.click("link", "Contents").await?;
+        crate::menus::go_to_place(&page, "Learn").await?;
     }
     fixture.expect_no_errors(&page).await
 }
 
 async fn a_search_leads_to_its_hits_and_back(fixture: Fixture) -> Result<()> {
     let page = visit(&fixture, "#course").await?;
-    page.find("heading", "Contents").await?;
+    page.find("heading", "1. One decision").await?;
     page.fill("searchbox", starts_with("Search"), "脑裂").await?;
     page.says("Two parts of a cluster lose touch").await?;
     page.press("Enter").await?;
@@ -83,17 +84,17 @@ async fn a_search_leads_to_its_hits_and_back(fixture: Fixture) -> Result<()> {
     page.back().await?;
     page.says("Two parts of a cluster lose touch").await?;
     page.click("button", containing("The old primary in the minority")).await?;
-    page.find("button", "More").await?;
+    page.find("button", "Tools").await?;
     page.back().await?;
     page.says("Two parts of a cluster lose touch").await?;
     page.press("Escape").await?;
-    page.find("heading", "Paxos in 20 minutes").await?;
+    page.find("heading", "1. One decision").await?;
     fixture.expect_no_errors(&page).await
 }
 
 async fn a_short_path_outlasts_a_reload(fixture: Fixture) -> Result<()> {
     let page = visit(&fixture, "#course").await?;
-    page.click("link", "Start: Paxos in 20 minutes").await?;
+    page.click("link", "Paxos in 20 minutes").await?;
     page.says("Lesson 1.1").await?;
     page.reload().await?;
     page.says("Lesson 1.1").await?;
@@ -117,7 +118,7 @@ async fn a_summary_leads_to_exercises_and_remembers_them(fixture: Fixture) -> Re
     page.says("Solved in 1 move.").await?;
     page.click("link", starts_with("Next")).await?;
     page.says("Exercise 2.2").await?;
-    page.click("link", "Contents").await?;
+    crate::menus::go_to_place(&page, "Learn").await?;
     page.reload().await?;
     page.says("1 of 2 solved").await?;
     fixture.expect_no_errors(&page).await

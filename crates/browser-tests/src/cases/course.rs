@@ -1,4 +1,4 @@
-//! The course from the welcome screen to the quiz result, and questions in a teacher's run.
+//! The course from the front page to the quiz result, and questions in a teacher's run.
 
 use super::guide::phone;
 use super::input::open_text;
@@ -6,7 +6,7 @@ use super::person::{follow, until_moment, value};
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, containing};
+use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, bail, ensure};
 use serde_json::{Map, Value, json};
@@ -29,11 +29,18 @@ const MAX_SCREENS: usize = 200;
 /// For each address, the index of an answer's button.
 type Picks = Map<String, Value>;
 
-/// Opens the welcome screen, which [`Fixture::open`] would dismiss.
-async fn welcome(fixture: &Fixture, wanted: &Preferences) -> Result<Rc<Page>> {
+/// Opens the front page, which [`Fixture::open`] would dismiss.
+async fn front_page(fixture: &Fixture, wanted: &Preferences) -> Result<Rc<Page>> {
     let page = fixture.blank(wanted).await?;
     page.goto(&fixture.site.url("index.html")).await?;
     Ok(page)
+}
+
+/// Goes from the front page to lesson 1.1, by way of *Learn*.
+pub async fn open_first_lesson(page: &Page) -> Result<()> {
+    page.script("document.querySelector('.site-places [data-place=learn]').click()", vec![]).await?;
+    let link = page.until("Learn lists the lesson", "return document.querySelector('a[href$=two-answers]')").await?;
+    Ok(page.element(link)?.click().await?)
 }
 
 /// Plays every screen before the address `end`, and returns the reports of those with a question.
@@ -53,9 +60,9 @@ async fn walk(page: &Page, picks: &Picks, end: &str) -> Result<Vec<Value>> {
     bail!("Next never leads to {end}")
 }
 
-/// Skips every question before `end` to learn the right answers, then returns to a fresh welcome screen.
+/// Skips every question before `end` to learn the right answers, then returns to a fresh front page.
 async fn right_answers(fixture: &Fixture, page: &Page, end: &str) -> Result<Picks> {
-    page.click("button", "Start the course").await?;
+    open_first_lesson(page).await?;
     let reports = walk(page, &Picks::new(), end).await?;
     ensure!(reports.iter().all(|report| report["marked"] == false), "a skipped question counts as right");
     page.script("localStorage.clear()", vec![]).await?;
@@ -64,38 +71,33 @@ async fn right_answers(fixture: &Fixture, page: &Page, end: &str) -> Result<Pick
 }
 
 async fn right_answers_finish_every_lesson_in_both_languages(fixture: Fixture) -> Result<()> {
-    let english = welcome(&fixture, &phone()).await?;
+    let english = front_page(&fixture, &phone()).await?;
     let picks = right_answers(&fixture, &english, RESULT).await?;
     ensure!(picks.len() >= 40, "the course has only {} questions", picks.len());
     ensure!(
         picks.values().filter(|pick| **pick == 0).count() < picks.len() * 2 / 3,
         "the first answer is usually right"
     );
-    let chinese = welcome(&fixture, &Preferences { lang: "zh-CN".into(), ..Preferences::default() }).await?;
-    for (page, start, contents) in [(english, "Start the course", "Contents"), (chinese, "开始课程", "目录")] {
-        page.click("button", start).await?;
+    let chinese = front_page(&fixture, &Preferences { lang: "zh-CN".into(), ..Preferences::default() }).await?;
+    for (page, learn) in [(english, "Learn"), (chinese, "学习")] {
+        open_first_lesson(&page).await?;
         for report in walk(&page, &picks, RESULT).await? {
             ensure!(report["marked"] == true, "not marked right: {report}");
         }
         let is_full = "const bar = document.querySelector('.reading progress'); return bar.value === bar.max";
         page.until("the quiz has full marks", is_full).await?;
-        page.click("link", contents).await?;
-        page.find("heading", contents).await?;
-        page.until(
-            "all lessons are finished",
-            "return !document.querySelector('.place-link:has(.subtitle):not(:has(.is-done))')",
-        )
-        .await?;
+        crate::menus::go_to_place(&page, learn).await?;
+        page.until("the lessons are marked", "return document.querySelector('a[href$=two-answers] .is-done')").await?;
         fixture.expect_no_errors(&page).await?;
     }
     Ok(())
 }
 
 async fn wrong_answers_show_their_harm_and_stay_in_the_summary(fixture: Fixture) -> Result<()> {
-    let page = welcome(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
+    let page = front_page(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
     let right = right_answers(&fixture, &page, FIRST_SUMMARY).await?;
     let wrong = right.iter().map(|(address, pick)| (address.clone(), json!(u8::from(*pick == 0)))).collect();
-    page.click("button", "Start the course").await?;
+    open_first_lesson(&page).await?;
     let reports = walk(&page, &wrong, FIRST_SUMMARY).await?;
     ensure!(reports.iter().all(|report| report["marked"] == false), "a wrong answer is marked right");
     ensure!(reports.iter().any(|report| report["harm"].to_string().contains("Agreement")), "no harm in {reports:?}");
@@ -121,24 +123,23 @@ async fn the_quiz_marks_an_answer(fixture: Fixture) -> Result<()> {
 }
 
 async fn progress_on_the_path_carries_over(fixture: Fixture) -> Result<()> {
-    let page = welcome(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
-    page.find("button", "Start the course").await?;
-    expect_no_violation(&page, "on the welcome screen").await?;
+    let page = front_page(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
+    page.find("heading", "How do computers agree?").await?;
+    expect_no_violation(&page, "on the front page").await?;
     page.script("localStorage.setItem('paxos-path', 'first-run {\"odd\": 1} no-quorum duel')", vec![]).await?;
     page.reload().await?;
-    page.click("button", "Continue the course").await?;
+    page.click("link", starts_with("Go on learning")).await?;
     page.says("Lesson 1.2").await?;
     page.script("location.hash = '#course/split-in-half'", vec![]).await?;
     page.until("chapter 1 has no panels", "return !document.querySelector('#why, .diagram, .transport')").await?;
     expect_no_violation(&page, "in a lesson").await?;
-    page.click("link", "Contents").await?;
-    page.until("three lessons are finished", "return document.querySelectorAll('.place-mark.is-done').length === 3")
-        .await?;
+    crate::menus::go_to_place(&page, "Learn").await?;
+    page.until("three lessons are finished", "return document.querySelectorAll('.pip.is-done').length === 3").await?;
     expect_no_violation(&page, "in the contents").await?;
-    page.click("button", "Just play").await?;
-    page.find("button", "More").await?;
+    crate::menus::go_to_place(&page, "Just play").await?;
+    page.find("button", "Tools").await?;
     page.back().await?;
-    page.find("heading", "Contents").await?;
+    page.find("heading", "1. One decision").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -180,6 +180,6 @@ async fn the_editor_loads_when_it_opens_and_after_a_network_failure(fixture: Fix
     page.click("button", "Scenario").await?;
     page.says("The editor could not be loaded.").await?;
     fixture.site.clear_faults();
-    page.click("button", "Retry").await?;
+    page.click("button", "Try again").await?;
     page.until("the editor is there", &format!("{ROOT} return lines.length")).await.map(drop)
 }

@@ -212,12 +212,12 @@ async fn a_shared_frame_links_to_its_run(fixture: Fixture) -> Result<()> {
     page.goto(&host).await?;
     let article = page.browser.client.window().await?;
     for (moment, by_key) in [("21+1", false), ("41+1", true)] {
-        page.enter_frame("Three nodes agree").await?;
+        page.enter_frame("Three servers agree").await?;
         framed(&page).await?;
         // Click first, so that the frame receives keys.
         page.click_guessed("button", "One step").await?;
         until_moment(&page, moment).await?;
-        let link = page.find_guessed("link", starts_with("Open in the playground")).await?;
+        let link = page.find_guessed("link", starts_with("Open in Just play")).await?;
         if by_key {
             link.send_keys("\u{E007}").await?;
         } else {

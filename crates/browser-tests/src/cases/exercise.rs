@@ -89,7 +89,7 @@ async fn the_blank_disk_is_won_and_passed_on(fixture: Fixture) -> Result<()> {
     let link = value(&page, "Link to the challenge").await?;
     expect_no_violation(&page, "with a challenge").await?;
     page.back().await?;
-    page.find("button", "Start the course").await?;
+    page.find("heading", "How do computers agree?").await?;
     let friend = fixture.blank(&Default::default()).await?;
     friend.goto(&link).await?;
     friend.says("A friend solved this in 9 moves.").await?;
@@ -106,7 +106,7 @@ async fn timed_exercises_are_missed_retried_and_solved(fixture: Fixture) -> Resu
         page.click("button", "Hint").await?;
         page.click("button", "Next hint").await?;
         page.says("no further move can help").await?;
-        page.click("button", "Retry").await?;
+        page.click("button", "Try again").await?;
         command_node(&page, node, command).await?;
         page.says("Solved in 1 move.").await?;
         fixture.expect_no_errors(&page).await?;
@@ -135,7 +135,7 @@ async fn hints_lead_to_the_solution_of_an_exercise(fixture: Fixture) -> Result<(
     propose(&page, "n1", "red").await?;
     page.click("button", "It can’t be done").await?;
     page.says("The goal can’t be reached from here, but 4 moves are enough from the start.").await?;
-    page.click("button", "Retry").await?;
+    page.click("button", "Try again").await?;
     page.click("button", "Hint").await?;
     page.says("one more vote chooses the value").await?;
     page.click("button", "Next hint").await?;

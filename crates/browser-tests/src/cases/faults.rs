@@ -5,7 +5,6 @@ use super::person::{
     press_and_advance, propose, shared_text, state, step_to, until_announced, until_moment, until_tick, why_says,
 };
 use crate::cases;
-use crate::menus::open_section;
 use crate::page::{containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
@@ -61,13 +60,12 @@ async fn dropped_requests_choose_nothing(fixture: Fixture) -> Result<()> {
 async fn total_message_loss_chooses_nothing(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     listen(&page).await?;
-    open_section(&page, "Faults").await?;
+    open_dialog(&page, "Faults", "Faults").await?;
     let loss = page.find("slider", "Loss").await?;
     loss.click().await?;
     page.press("End").await?;
-    page.find("button", "Undo: set loss 100%").await?;
     page.press("Escape").await?;
-    page.gone("group", "More").await?;
+    page.find("button", "Undo: set loss 100%").await?;
     for _ in 0..8 {
         page.press("+").await?;
     }
@@ -159,11 +157,11 @@ async fn a_crashed_node_comes_back_with_its_disk(fixture: Fixture) -> Result<()>
 async fn a_wiped_disk_breaks_agreement(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     page.find("button", "Agreement holds so far: details").await?;
-    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Examples").await?;
     let entry = page.names("button").await?.into_iter().find(|name| name.contains("disk") && name.contains("wipe"));
     let title = entry.clone().unwrap_or_default();
     ensure!(entry.is_some(), "no scenario of a wiped disk in the gallery: {:?}", page.names("button").await?);
-    open_run(&page, "Scenarios", &title).await?;
+    open_run(&page, "Examples", &title).await?;
     // Raise the speed until playback no longer pauses at captions.
     for _ in 0..10 {
         page.press("+").await?;
@@ -197,10 +195,11 @@ async fn a_cut_link_loses_messages(fixture: Fixture) -> Result<()> {
     page.find("button", containing("from n1 to n2, due in 20, will be lost if the link stays cut")).await?;
     step_to(&page, "21+1").await?;
     until_announced(&page, "is lost on a cut link.").await?;
-    open_section(&page, "Faults").await?;
+    open_dialog(&page, "Faults", "Faults").await?;
     page.says("4 directed links are cut.").await?;
     page.click("button", "Heal all links").await?;
     page.says("No link is cut.").await?;
+    page.press("Escape").await?;
     page.find("button", "Link n1 – n2, working").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -54,7 +54,7 @@ pub async fn stroke(page: &Page, kind: &str, path: &[Point]) -> Result<()> {
 pub async fn just_play(fixture: &Fixture, wanted: &Preferences) -> Result<Rc<Page>> {
     let page = fixture.blank(wanted).await?;
     page.goto(&fixture.site.url("index.html")).await?;
-    page.click("button", "Just play").await?;
+    crate::menus::go_to_place(&page, "Just play").await?;
     Ok(page)
 }
 
@@ -68,7 +68,7 @@ pub async fn duel(page: &Page) -> Result<()> {
 
 /// Marks the deciding messages, and returns a point on the last of them.
 pub async fn decider(page: &Page) -> Result<Point> {
-    page.click("switch", "Mark the deciding messages").await?;
+    page.click("button", "Mark the deciding messages").await?;
     page.until("the search ends", "return document.querySelector('.flow-deciders mark')").await?;
     point_on(page, ".flow-marker", 0.88).await
 }
@@ -194,13 +194,13 @@ async fn a_lesson_opens_a_flow_that_can_be_edited(fixture: Fixture) -> Result<()
     const HAS_GRIPS: &str = "return document.querySelector('.flow-grip')";
     let page = fixture.open("index.html#course/two-proposers").await?;
     page.until("the flow is drawn", "return document.querySelector('.flow-past path')").await?;
-    while !page.has("button", "Open this run in the playground").await? {
+    while !page.has("button", "Open this run in Just play").await? {
         ensure!(page.script(HAS_GRIPS, vec![]).await?.is_null(), "a lesson's flow has grips");
         page.press("PageDown").await?;
     }
-    page.click("button", "Open this run in the playground").await?;
+    page.click("button", "Open this run in Just play").await?;
     page.until("the flow has grips", HAS_GRIPS).await?;
-    page.find("switch", "Mark the deciding messages").await?;
+    page.click("button", "Mark the deciding messages").await?;
     fixture.expect_no_errors(&page).await
 }
 

@@ -6,7 +6,7 @@ use super::person::{
 use crate::axe::expect_no_violation;
 use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, containing};
+use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 use std::rc::Rc;
@@ -25,8 +25,8 @@ pub const CASES: &[Case] = cases![
 /// Opens a scenario of the gallery.
 async fn opened(fixture: &Fixture, wanted: &Preferences, title: &str) -> Result<Rc<Page>> {
     let page = fixture.open_as(wanted, "index.html").await?;
-    open_dialog(&page, containing("Choose a scenario"), "Scenarios").await?;
-    open_run(&page, "Scenarios", containing(title)).await?;
+    open_dialog(&page, containing("Choose a scenario"), "Examples").await?;
+    open_run(&page, "Examples", containing(title)).await?;
     Ok(page)
 }
 
@@ -58,7 +58,7 @@ async fn playback_pauses_at_captions(fixture: Fixture) -> Result<()> {
 
 async fn caption_pauses_can_be_turned_off(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
-    page.click("button", "More").await?;
+    page.click("button", starts_with("Speed")).await?;
     page.click("checkbox", "Pause at captions").await?;
     page.press("Escape").await?;
     page.reload().await?;
@@ -138,9 +138,9 @@ async fn a_notice_covers_nothing(fixture: Fixture) -> Result<()> {
         page.until("the notice covers no content", COVERED).await?;
         press_and_advance(&page, "ArrowRight").await?;
         ensure!(!page.has("button", "Back to the previous run").await?, "the notice outlasts the first step");
-        page.click("button", "More").await?;
+        page.click("button", containing("protocols and new runs")).await?;
         page.click("button", "Back to the previous run").await?;
-        page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
+        page.find("button", "Choose a scenario. Now open: Three servers agree").await?;
         fixture.expect_no_errors(&page).await?;
     }
     Ok(())
@@ -162,7 +162,7 @@ async fn every_panel_is_one_tap_away_on_a_phone(fixture: Fixture) -> Result<()> 
     }
     for (name, dialog) in [("Check", "Can it ever go wrong?"), ("Bug lab", "Bug lab")] {
         page.script("scrollTo(0, 0)", vec![]).await?;
-        page.tap("button", "More").await?;
+        page.tap("button", "Tools").await?;
         page.tap("button", name).await?;
         page.find("dialog", dialog).await?;
         page.press("Escape").await?;

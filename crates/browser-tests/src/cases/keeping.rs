@@ -86,7 +86,7 @@ async fn each_tab_gets_back_its_own_run(fixture: Fixture) -> Result<()> {
     new_tab(&page, &fixture.site.url("index.html")).await?;
     node_is(&page, "n3", "n3, has promised").await?;
     // The other tab's run is still listed.
-    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Examples").await?;
     page.says("Your runs").await?;
     page.click("button", containing("Last changed")).await?;
     node_is(&page, "n2", "n2, down").await?;
@@ -144,7 +144,7 @@ async fn full_storage_does_not_restore_a_stale_run(fixture: Fixture) -> Result<(
     node_is(&page, "n2", "n2, down").await?;
     new_tab(&page, &fixture.site.url("index.html")).await?;
     node_is(&page, "n3", "n3, has promised").await?;
-    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Examples").await?;
     page.click("button", containing("Last changed")).await?;
     node_is(&page, "n3", "n3, down").await?;
     fixture.expect_no_errors(&page).await
@@ -224,7 +224,7 @@ async fn a_check_after_a_failure_works(fixture: Fixture) -> Result<()> {
         page.click("button", "Start the check").await?;
         page.says("The checker could not be loaded.").await?;
         site.clear_faults();
-        page.click("button", "Retry").await?;
+        page.click("button", "Try again").await?;
         page.says("and found no counterexample").await.with_context(|| format!("after {part} had failed"))?;
     }
     Ok(())

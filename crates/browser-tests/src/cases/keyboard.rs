@@ -133,7 +133,7 @@ async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
         "button Flow",
         "button This step",
         "button Share",
-        "button More",
+        "button Tools",
         "button n1, has promised",
         "button Prepare 1.n1 from n1 to n3",
         "button Link n1 – n2",
@@ -164,7 +164,7 @@ async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
 async fn focus_returns_from_every_dialog(fixture: Fixture) -> Result<()> {
     let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
     for (button, dialog) in [
-        ("button Choose a scenario", "Scenarios"),
+        ("button Choose a scenario", "Examples"),
         ("button Agreement holds so far: details", "Is it still correct?"),
         ("button Share", "Share"),
     ] {
@@ -179,13 +179,13 @@ async fn focus_returns_from_every_dialog(fixture: Fixture) -> Result<()> {
         focus_is(&page, button).await?;
     }
     // Closing a menu also returns the focus to its button.
-    tab_to(&page, "button More").await?;
+    tab_to(&page, "button Tools").await?;
     page.press("Enter").await?;
-    page.find("group", "More").await?;
+    page.find("group", "Tools").await?;
     page.press("Tab").await?;
     page.press("Escape").await?;
-    page.gone("group", "More").await?;
-    focus_is(&page, "button More").await?;
+    page.gone("group", "Tools").await?;
+    focus_is(&page, "button Tools").await?;
     ensure!(moment(&page).await? == "0", "time went on to {}", moment(&page).await?);
     fixture.expect_no_errors(&page).await
 }

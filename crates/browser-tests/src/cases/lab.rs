@@ -41,7 +41,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     // Breaking agreement needs a second value.
     page.click("checkbox", "Also, at the start: n2 proposes “value2”").await?;
     open_run(&page, LAB, "Run with this mistake").await?;
-    until_announced(&page, "Opened “Three nodes agree”. Mistakes switched on: 1.").await?;
+    until_announced(&page, "Opened “Three servers agree”. Mistakes switched on: 1.").await?;
     until_moment(&page, "0").await?;
     let text = shared_text(&page).await?;
     ensure!(text.contains("\nvariant ignore-promises\n") && text.contains("seed 42"), "the text is {text}");
@@ -50,7 +50,7 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     // The button that names the mistake reopens the lab. If nothing is changed there, the search uses the current run.
     open_dialog(&page, CHIP, LAB).await?;
     ensure!(is_checked(&page, OWN_VALUE).await?, "the mistake is on, and the dialog says it is off");
-    page.click("button", "Guess, then check…").await?;
+    page.click("button", "Check…").await?;
     page.gone("dialog", LAB).await?;
     page.find("dialog", CHECK).await?;
     page.click("radio", "Yes, it can").await?;
@@ -87,7 +87,7 @@ async fn a_mistake_presets_bounds_that_expose_it(fixture: Fixture) -> Result<()>
         if with_rival {
             page.click("checkbox", "Also, at the start: n2 proposes “value2”").await?;
         }
-        page.click("button", "Guess, then check…").await?;
+        page.click("button", "Check…").await?;
         page.find("dialog", CHECK).await?;
         page.says(if with_rival { "Each of these is proposed once" } else { "The example has 3 servers." }).await?;
         page.click("radio", "No, it can’t").await?;
@@ -126,7 +126,7 @@ async fn quorum_sizes_are_validated(fixture: Fixture) -> Result<()> {
     fixture.expect_no_errors(&page).await
 }
 
-/// "Guess, then check" restarts the run with the mistakes and keeps the manual commands.
+/// *Check* restarts the run with the mistakes and keeps the manual commands.
 async fn switching_on_a_mistake_keeps_commands(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     step_to(&page, "20+1").await?;
@@ -141,7 +141,7 @@ async fn switching_on_a_mistake_keeps_commands(fixture: Fixture) -> Result<()> {
     page.find("dialog", LAB).await?;
     page.click("checkbox", "votes not on disk").await?;
     page.click("checkbox", "promises not on disk").await?;
-    page.click("button", "Guess, then check…").await?;
+    page.click("button", "Check…").await?;
     page.find("dialog", CHECK).await?;
     close_dialog(&page, CHECK).await?;
     page.find("button", "With 2 mistakes: promises not on disk, votes not on disk").await?;

@@ -204,7 +204,7 @@ async fn the_released_worker_updates_to_this_build(fixture: Fixture) -> Result<(
     page.says("A new version of the playground is ready.").await?;
     fixture.site.fail(FOLDER, Fault::Cut);
     page.click("button", "Reload").await?;
-    page.click("button", "Start the course").await?;
+    super::course::open_first_lesson(&page).await?;
     page.says("Lesson 1.1").await?;
     fixture.expect_no_errors(&page).await
 }

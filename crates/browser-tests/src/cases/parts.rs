@@ -26,7 +26,7 @@ const SHOWS_PROGRESS: &str = "return document.getElementById('paxos-progress').g
 
 /// The page also retries by itself, so its button may be gone by the time of the click.
 pub async fn retry(site: &Site, page: &Page) -> Result<()> {
-    page.find("button", "Retry").await?;
+    page.find("button", "Try again").await?;
     site.clear_faults();
     page.script("document.querySelector('[name=retry]').click()", vec![]).await.map(drop)
 }
@@ -94,7 +94,7 @@ async fn a_missing_runtime_is_no_verdict(fixture: Fixture) -> Result<()> {
     page.click("button", "Code").await?;
     page.says("could not be downloaded").await?;
     page.click("button", "Hide").await?;
-    page.gone("button", "Retry").await?;
+    page.gone("button", "Try again").await?;
     page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
     until_moment(&page, "20+1").await?;
     retry(&fixture.site, &page).await?;
@@ -144,7 +144,7 @@ async fn a_new_version_is_distinguished_from_a_failure(fixture: Fixture) -> Resu
         let page = fixture.open("index.html").await?;
         page.click("button", "Share").await?;
         if is_gone {
-            page.find("button", "Retry").await?;
+            page.find("button", "Try again").await?;
             fixture.site.fail("index.html", Fault::Other(index.clone().into_bytes()));
         }
         page.click("button", "Reload").await?;

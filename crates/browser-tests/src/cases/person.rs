@@ -223,7 +223,13 @@ pub async fn region_says(page: &Page, role: &str, name: &str, text: &str) -> Res
     }
 }
 
-/// Opens the Why panel, and leaves the focus where it is.
+/// Opens the first example of the current protocol, which *Examples* lists first.
+pub async fn open_guided_story(page: &Page) -> Result<()> {
+    open_dialog(page, "Examples", "Examples").await?;
+    open_run(page, "Examples", starts_with("Guided story")).await
+}
+
+/// Opens the panel *This step*, and leaves the focus where it is.
 pub async fn open_why(page: &Page) -> Result<()> {
     page.script("document.querySelector('.why-button[aria-expanded=false]')?.click()", vec![]).await.map(drop)
 }
@@ -231,7 +237,7 @@ pub async fn open_why(page: &Page) -> Result<()> {
 /// Opens the log below the stage, and gives the focus to the stage.
 pub async fn open_log(page: &Page) -> Result<()> {
     if page.script("return !document.querySelector('.log, .realm')", vec![]).await? == true {
-        page.script(&crate::menus::choose(".more-button", "Log"), vec![]).await?;
+        page.script(&crate::menus::choose(crate::menus::PROTOCOLS, "Log"), vec![]).await?;
         page.until("the log is open", "return !!document.querySelector('.log')").await?;
         page.script("document.getElementById('stage').focus()", vec![]).await?;
     }
@@ -274,8 +280,8 @@ pub async fn open_run(page: &Page, dialog: &str, button: impl Into<Name>) -> Res
 /// Opens a scenario of the gallery.
 pub async fn open_from_gallery(fixture: &Fixture, title: &str) -> Result<Rc<Page>> {
     let page = fixture.open("index.html").await?;
-    open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
-    open_run(&page, "Scenarios", containing(title)).await?;
+    open_dialog(&page, "Choose a scenario. Now open: Three servers agree", "Examples").await?;
+    open_run(&page, "Examples", containing(title)).await?;
     until_moment(&page, "0").await?;
     Ok(page)
 }

@@ -101,7 +101,7 @@ async fn a_lesson_takes_a_drop_in_the_flow_and_leads_to_its_puzzle(fixture: Fixt
     page.click("button", "Hint").await?;
     page.click("button", "Hint").await?;
     stroke(&page, "mouse", &[point_on(&page, ".flow-marker", 0.6).await?]).await?;
-    page.click("link", "Go on with the course").await?;
+    page.click("link", "Go on learning").await?;
     page.says("Lesson 1.8").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -1,18 +1,19 @@
 //! Puzzles, by mouse, touch and keyboard. Native tests prove their budgets, and cover their rules.
 
-use super::flow::{Point, decider, duel, just_play, point_on, stroke};
+use super::flow::{decider, duel, just_play, point_on, stroke};
 use super::person::{copied_by, follow, open_dialog, tab_to};
 use crate::axe::expect_no_violation;
 use crate::browser::{Engine, Preferences};
 use crate::cases;
 use crate::page::{Page, starts_with};
-use crate::server::Fault;
 use crate::suite::{Case, Fixture, Ignored};
-use anyhow::{Result, bail, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
-    the_welcome_screen_takes_a_drop_before_the_app_arrives,
+    an_edit_plays_forward_until_a_tap_skips_it,
+    a_claim_needs_two_tries_and_the_right_reason,
+    an_ending_leads_to_a_puzzle_of_ones_own,
     a_failed_try_is_explained_and_taken_back,
     a_drag_sets_the_length_of_a_delay,
     a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back,
@@ -23,7 +24,12 @@ pub const CASES: &[Case] = cases![
     each_puzzle_is_solved_by_keys,
 ];
 
-const PUZZLE_COUNT: usize = 19;
+/// The puzzles before it have the large picture, whose arrows are plain buttons.
+const FIRST_IN_FLOW: usize = 4;
+const PUZZLE_COUNT: usize = 22;
+const LAST_OF_GROUPS: [usize; 3] = [11, 18, PUZZLE_COUNT];
+const CATCH_COPY: &str = "navigator.clipboard.writeText = async (text) => { window.copied = text }";
+const IS_WON: &str = "return document.querySelector('#paxos-app .board-cheer')";
 const STATUS: &str = "document.querySelector('#puzzle-words')";
 
 async fn open(fixture: &Fixture, wanted: &Preferences, address: &str) -> Result<Rc<Page>> {
@@ -32,14 +38,8 @@ async fn open(fixture: &Fixture, wanted: &Preferences, address: &str) -> Result<
     Ok(page)
 }
 
-/// Returns a point on the welcome screen's arrow whose address ends like this.
-pub async fn teaser_arrow(page: &Page, name: &str) -> Result<Point> {
-    let script = format!(
-        "const line = document.querySelector('.teaser a[href$={name}] line');
-         const at = line?.getPointAtLength(line.getTotalLength() * 0.4).matrixTransform(line.getScreenCTM());
-         return at && [Math.round(at.x), Math.round(at.y)]"
-    );
-    Ok(serde_json::from_value(page.until("the first puzzle is drawn", &script).await?)?)
+fn without_motion() -> Preferences {
+    Preferences { reduced_motion: true, ..Preferences::default() }
 }
 
 /// Waits until the search behind a hint has an answer, and returns it.
@@ -61,42 +61,105 @@ async fn click_the_mark(page: &Page) -> Result<()> {
     stroke(page, "mouse", &[point_on(page, ".flow-marker", 0.6).await?]).await
 }
 
-async fn the_welcome_screen_takes_a_drop_before_the_app_arrives(fixture: Fixture) -> Result<()> {
-    fixture.site.fail("app_bg.wasm", Fault::Held);
-    let page = open(&fixture, &Preferences::default(), "index.html").await?;
-    stroke(&page, "mouse", &[teaser_arrow(&page, "n1-n2-accept").await?]).await?;
-    page.until(
-        "the arrow has its cross",
-        "return document.querySelector('.teaser-cross').getBoundingClientRect().width",
-    )
-    .await?;
-    fixture.site.clear_faults();
-    page.says("Solved. One vote of three decides nothing.").await?;
-    page.says("n3 hears of no vote").await?;
+async fn an_edit_plays_forward_until_a_tap_skips_it(fixture: Fixture) -> Result<()> {
+    // The test sees the sweep however slow the machine is.
+    const TAP_DURING_SWEEP: &str = "return new Promise((done) => {
+        new MutationObserver(() => {
+            const cover = document.querySelector('.board-skip');
+            if (cover) done(!document.querySelector('#paxos-app .board-cheer') && !!document.querySelector('#paxos-app .sweep'));
+            cover?.click();
+        }).observe(document.body, { subtree: true, childList: true });
+        document.querySelector('#paxos-app .large-target[aria-label*=\"n3 to n2\"]').dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    })";
+    let page = open(&fixture, &Preferences::default(), "index.html#course/puzzle-too-late").await?;
+    page.until("the arrows are drawn", "return document.querySelector('#paxos-app .large-target')").await?;
+    ensure!(page.script(TAP_DURING_SWEEP, vec![]).await? == true, "the verdict did not wait for the edit to play");
+    page.find("link", starts_with("Next: The higher number")).await?;
+    page.says("You dropped n3’s question to n2").await?;
     expect_no_violation(&page, "with a solved puzzle").await?;
-    page.click("link", "Next").await?;
-    page.says("2 drops left").await?;
-    page.reload().await?;
-    page.find("link", "1. Green wins (solved)").await?;
     fixture.expect_no_errors(&page).await
 }
 
 async fn a_failed_try_is_explained_and_taken_back(fixture: Fixture) -> Result<()> {
     let page = open(&fixture, &Preferences::default(), "index.html#course/puzzle-green-wins/n2-n3-promise").await?;
-    page.says("Not yet. blue is chosen.").await?;
+    page.says("Not yet. You dropped n2’s promise to n3").await?;
     page.says("n1 and n2 vote for blue").await?;
+    page.until("Try again has the focus", "return document.activeElement.textContent === 'Try again'").await?;
     expect_no_violation(&page, "with a failed try").await?;
-    ensure!(page.focused().await?.contains("Try again"), "the focus is on {}", page.focused().await?);
     page.click("button", "Try again").await?;
     page.says("1 drop left").await?;
-    page.click("button", "It can’t be done").await?;
-    page.says("It can be done").await?;
     page.click("button", "Hint").await?;
     page.says("Look at what n2 receives.").await?;
     ensure!(
         page.text_of("return String(document.querySelector('.flow-marker'))").await? == "null",
         "a mark comes too early"
     );
+    fixture.expect_no_errors(&page).await
+}
+
+/// Makes different tries by keys until the puzzle takes a claim. Each drops or delays one message, or crashes a server.
+async fn fail_until_a_claim_is_offered(page: &Page, tries: &mut usize) -> Result<()> {
+    const MAX_TRIES: usize = 12;
+    while !page.has("button", "It can’t be done").await? {
+        *tries += 1;
+        ensure!(*tries <= MAX_TRIES, "no try leads to the claim: {}", hint(page).await?);
+        page.script("document.querySelector('.flow-scroll').focus()", vec![]).await?;
+        page.press("Home").await?;
+        for _ in 0..*tries {
+            page.press("ArrowRight").await?;
+        }
+        page.press("Enter").await?;
+        page.settle().await?;
+        page.script("document.querySelector('.flow-card button')?.click()", vec![]).await?;
+        page.settle().await?;
+        page.script("document.querySelector('button#puzzle-on')?.click()", vec![]).await?;
+        page.settle().await?;
+    }
+    Ok(())
+}
+
+/// Gives each reason in turn. Returns the number of those that were wrong.
+async fn claim(page: &Page) -> Result<usize> {
+    let mut tries = 0;
+    for reason in 0..3 {
+        fail_until_a_claim_is_offered(page, &mut tries).await?;
+        page.click("button", "It can’t be done").await?;
+        let button = format!("return document.querySelector('#puzzle-reason-{reason}')");
+        page.element(page.until("the reasons show", &button).await?)?.click().await?;
+        if !hint(page).await?.contains("That does not stop you here.") {
+            return Ok(reason);
+        }
+        ensure!(!page.has("button", "It can’t be done").await?, "a second guess needs no further try");
+    }
+    bail!("no reason is right")
+}
+
+async fn a_claim_needs_two_tries_and_the_right_reason(fixture: Fixture) -> Result<()> {
+    let page = open(&fixture, &without_motion(), "index.html#course/puzzle-overturn").await?;
+    page.find("button", "Hint").await?;
+    ensure!(!page.has("button", "It can’t be done").await?, "the claim needs no try");
+    ensure!(claim(&page).await? == 1, "the second reason is not the right one");
+    page.says("Right, it can’t be done.").await?;
+    page.says("tries meets the goal.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn an_ending_leads_to_a_puzzle_of_ones_own(fixture: Fixture) -> Result<()> {
+    let page = open(&fixture, &without_motion(), "index.html#course/puzzles-1").await?;
+    page.find("button", "Make a puzzle").await?;
+    expect_no_violation(&page, "in an ending").await?;
+    page.script(CATCH_COPY, vec![]).await?;
+    page.click("button", "Share “Overturn it”").await?;
+    let link = page.until("the link is copied", "return window.copied").await?;
+    let friend = follow(&fixture, link.as_str().unwrap_or_default()).await?;
+    friend.says("Someone sent you a puzzle.").await?;
+    friend.click("link", "New to this? Start small").await?;
+    friend.says("Puzzle 1 of 11").await?;
+    page.click("button", "Make a puzzle").await?;
+    stroke(&page, "mouse", &[decider(&page).await?]).await?;
+    open_dialog(&page, "Share", "Share").await?;
+    page.click("button", "Puzzle").await?;
+    page.find("button", "Copy puzzle").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -109,7 +172,7 @@ async fn a_drag_sets_the_length_of_a_delay(fixture: Fixture) -> Result<()> {
     page.click("button", "Try again").await?;
     hint(&page).await?;
     stroke(&page, "mouse", &[(x, y), (x + 20.0, y), (1_270.0, y)]).await?;
-    page.says("Solved.").await?;
+    page.until("the puzzle is solved", IS_WON).await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -118,14 +181,15 @@ async fn a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back(fixture: Fixtu
     duel(&sender).await?;
     stroke(&sender, "mouse", &[decider(&sender).await?]).await?;
     open_dialog(&sender, "Share", "Share").await?;
+    sender.click("button", "Puzzle").await?;
     let solver = follow(&fixture, &copied_by(&sender, "Copy puzzle").await?).await?;
     solver.says("blue is chosen. Change the run so that green is chosen.").await?;
     click_the_mark(&solver).await?;
-    solver.says("This solution takes 1 edit, as many as the puzzle allows.").await?;
-    solver.script("navigator.clipboard.writeText = async (text) => { window.copied = text }", vec![]).await?;
+    solver.says("Like the sender, you needed one edit.").await?;
+    solver.script(CATCH_COPY, vec![]).await?;
     solver.click("button", "Send your solution").await?;
     let link = solver.until("the link is copied", "return window.copied").await?;
-    follow(&fixture, link.as_str().unwrap_or_default()).await?.says("Solved.").await?;
+    follow(&fixture, link.as_str().unwrap_or_default()).await?.until("the puzzle is solved", IS_WON).await?;
     fixture.expect_no_errors(&solver).await?;
     fixture.expect_no_errors(&sender).await
 }
@@ -137,11 +201,11 @@ async fn an_impossible_puzzle_with_markup_is_answered_by_link(fixture: Fixture) 
     super::input::open_text(&page, text).await?;
     page.until(
         "the goal and the rules have bold parts",
-        "return document.querySelector('#puzzle-goal b') && document.querySelector('.puzzle-rules p b') && true",
+        "return document.querySelector('#puzzle-goal b') && document.querySelector('.board-rule b') && true",
     )
     .await?;
     page.click("button", starts_with("It can")).await?;
-    page.script("navigator.clipboard.writeText = async (text) => { window.copied = text }", vec![]).await?;
+    page.script(CATCH_COPY, vec![]).await?;
     page.click("button", "Send your answer").await?;
     page.until("the link is copied", "return window.copied?.includes('#p1.')").await?;
     fixture.expect_no_errors(&page).await
@@ -157,7 +221,7 @@ async fn an_author_tries_a_puzzle_without_changing_its_text(fixture: Fixture) ->
     page.says("1 crash left").await?;
     click_the_mark(&page).await?;
     page.click("button", "Crash here").await?;
-    page.says("Solved.").await?;
+    page.until("the puzzle is solved", IS_WON).await?;
     let text =
         page.text_of(&format!("{} return lines.map((line) => line.textContent).join()", super::editor::ROOT)).await?;
     ensure!(text.contains("crashes 1") && !text.contains("crash n"), "the text is now: {text}");
@@ -169,13 +233,13 @@ async fn a_frame_plays_a_puzzle(fixture: Fixture) -> Result<()> {
     author.drop_file(WRITTEN).await?;
     author.says("1 crash left").await?;
     open_dialog(&author, "Share", "Share").await?;
-    let link = copied_by(&author, "Copy link for students").await?;
+    let link = copied_by(&author, "Copy link for a class").await?;
     let wanted = Preferences { size: (720, 480), ..Preferences::default() };
     let frame =
         open(&fixture, &wanted, &format!("embed.html#{}", link.split('#').next_back().unwrap_or_default())).await?;
     click_the_mark(&frame).await?;
     frame.click("button", "Crash here").await?;
-    frame.says("Solved.").await?;
+    frame.until("the puzzle is solved", IS_WON).await?;
     expect_no_violation(&frame, "with a puzzle in a frame").await?;
     fixture.expect_no_errors(&frame).await
 }
@@ -186,45 +250,59 @@ async fn climb(
     hold_mark: impl AsyncFn(&Page) -> Result<()>,
     press: impl AsyncFn(&Page, &str) -> Result<()>,
 ) -> Result<()> {
-    for number in 1..=PUZZLE_COUNT {
+    for number in FIRST_IN_FLOW..=PUZZLE_COUNT {
         page.says(&format!("Puzzle {number}")).await?;
         let mut words = take_both_hints(page).await?;
         while words.contains("mark") {
             hold_mark(page).await?;
-            let name = page
-                .until("the card has a button", "return document.querySelector('.flow-card button')?.textContent")
-                .await?;
-            press(page, name.as_str().unwrap_or_default()).await?;
+            page.settle().await?;
+            // A tap drops at once if the budget allows nothing else.
+            let name = page.script("return document.querySelector('.flow-card button')?.textContent", vec![]).await?;
+            if let Some(name) = name.as_str() {
+                press(page, name).await?;
+            }
             words = hint(page).await?;
         }
-        if words.contains("Perhaps there is none") {
-            page.click("button", "It can’t be done").await?;
-            page.says("Right, it can’t be done.").await?;
-        } else {
-            ensure!(words.starts_with("Solved."), "puzzle {number} ends with: {words}");
+        if page.script(IS_WON, vec![]).await?.is_null() {
+            claim(page).await.with_context(|| format!("puzzle {number} ends with: {words}"))?;
         }
+        page.until("the puzzle is won", IS_WON).await?;
         page.script("document.querySelector('#puzzle-on').click()", vec![]).await?;
+        if LAST_OF_GROUPS.contains(&number) {
+            page.find("heading", starts_with("You found out")).await?;
+            page.click("link", starts_with("Next")).await?;
+        }
     }
+    page.script("location.hash = '#course/puzzles'", vec![]).await?;
     page.find("heading", starts_with("Puzzles")).await?;
     let solved = page.text_of("return String(document.querySelectorAll('.place-mark.is-done').length)").await?;
-    ensure!(solved == PUZZLE_COUNT.to_string(), "the list has {solved} solved puzzles");
+    ensure!(solved == (FIRST_IN_FLOW..=PUZZLE_COUNT).count().to_string(), "the list has {solved} solved puzzles");
     Ok(())
 }
 
 async fn each_puzzle_is_solved_by_touch(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium emulates a touch screen"));
     const REVEAL: &str = "document.querySelector('.flow-marker').scrollIntoView({ block: 'center', inline: 'center' })";
-    let phone = Preferences { size: (360, 640), touch: true, ..Preferences::default() };
+    const BUDGET: &str = "return document.querySelector('#paxos-app .board-budget').textContent";
+    let phone = Preferences { size: (360, 640), touch: true, ..without_motion() };
     let page = open(&fixture, &phone, "index.html#course/puzzle-green-wins").await?;
     let tap_mark = async |page: &Page| {
         page.script(REVEAL, vec![]).await?;
+        let budget = page.text_of(BUDGET).await?;
         // Where arrows cross, a finger may find another one first.
         for share in [0.5, 0.75, 0.25, 0.85, 0.15] {
             stroke(page, "touch", &[point_on(page, ".flow-marker", share).await?]).await?;
-            if is_at_mark(page).await?.1 {
+            let has_dropped = page.text_of(BUDGET).await? != budget;
+            if has_dropped && !hint(page).await?.contains("Try again") && !hint(page).await?.contains("Not yet")
+                || is_at_mark(page).await?.1
+            {
                 return Ok(());
             }
             page.press("Escape").await?;
+            if has_dropped {
+                page.press("Control+z").await?;
+                take_both_hints(page).await?;
+            }
         }
         bail!("no tap reaches the mark: {}", hint(page).await?)
     };
@@ -238,7 +316,7 @@ async fn is_at_mark(page: &Page) -> Result<(String, bool)> {
 
 async fn each_puzzle_is_solved_by_keys(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine != Engine::Webkit, Ignored("without a window manager, nothing in WebKit matches :focus"));
-    let page = open(&fixture, &Preferences::default(), "index.html#course/puzzle-green-wins").await?;
+    let page = open(&fixture, &without_motion(), "index.html#course/puzzle-green-wins").await?;
     climb(&page, walk_to_mark, async |page, _| page.press("Enter").await).await?;
     fixture.expect_no_errors(&page).await
 }

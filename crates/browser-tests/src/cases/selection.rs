@@ -9,9 +9,9 @@ use std::str::FromStr;
 const FEATURES: &[&str] = &[
     // It loads from any folder, plays, explains each step and steps back.
     "smoke::loads_under_a_subpath",
-    "welcome::choices_work_after_the_app_arrives",
+    "welcome::a_returning_visitor_is_offered_what_comes_next",
     "welcome::just_play_is_a_live_cluster",
-    "puzzles::the_welcome_screen_takes_a_drop_before_the_app_arrives",
+    "welcome::the_first_puzzle_is_solved_before_the_app_arrives",
     "puzzles::a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back",
     "guide::playback_pauses_at_captions",
     "time::each_step_is_announced",

@@ -22,22 +22,20 @@ async fn the_language_is_switched_and_kept(fixture: Fixture) -> Result<()> {
     speaks(&page, "en").await?;
     page.press("ArrowRight").await?;
     until_moment(&page, "0+1").await?;
-    page.click("button", "More").await?;
-    page.click("radio", "简体中文").await?;
+    crate::menus::choose_setting(&page, "简体中文").await?;
     speaks(&page, "zh-Hans").await?;
     page.find("button", "播放").await?;
     page.find("button", starts_with("n1，已承诺 1.n1")).await?;
     super::person::open_why(&page).await?;
     page.says("n1 用提案编号 1.n1 发起提案。").await?;
     page.says("阶段一，准备").await?;
-    page.until("the title is Chinese", "return document.title.startsWith('三个节点达成一致')").await?;
+    page.until("the title is Chinese", "return document.title.startsWith('三台服务器达成一致')").await?;
     fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     speaks(&page, "zh-Hans").await?;
     page.find("button", "播放").await?;
-    page.click("button", "更多").await?;
-    page.click("radio", "English").await?;
+    crate::menus::choose_setting(&page, "English").await?;
     speaks(&page, "en").await?;
     page.find("button", "Play").await?;
     node_is(&page, "n1", "n1, has promised").await?;
@@ -78,10 +76,13 @@ async fn chinese_is_chinese_throughout(fixture: Fixture) -> Result<()> {
     only_chinese(&page, "the keys").await?;
     page.press("Escape").await?;
     page.gone("dialog", "快捷键与手势").await?;
-    for section in ["故障", "分支"] {
-        crate::menus::open_section(&page, section).await?;
-    }
-    only_chinese(&page, "the menu").await?;
+    crate::menus::open_branches(&page).await?;
+    only_chinese(&page, "the branches").await?;
+    page.click("button", "工具").await?;
+    only_chinese(&page, "the tools").await?;
+    page.click("button", "故障").await?;
+    page.find("dialog", "故障").await?;
+    only_chinese(&page, "the faults").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -128,20 +129,17 @@ async fn the_theme_is_switched_and_kept(fixture: Fixture) -> Result<()> {
     };
     let page = fixture.open("index.html").await?;
     page.until("the page is light, as the system", &background(false)).await?;
-    page.click("button", "More").await?;
-    page.click("radio", "Dark").await?;
+    crate::menus::choose_setting(&page, "Dark").await?;
     page.until("the page is dark", &background(true)).await?;
     fixture.expect_no_errors(&page).await?;
     page.reload().await?;
     page.mounted().await?;
     page.until("the page is still dark", &background(true)).await?;
-    page.click("button", "More").await?;
-    page.click("radio", "Auto").await?;
+    crate::menus::choose_setting(&page, "Auto").await?;
     page.until("the page is light, as the system", &background(false)).await?;
     let dark = fixture.open_as(&Preferences { dark: true, ..Preferences::default() }, "index.html").await?;
     dark.until("the page is dark, as the system", &background(true)).await?;
-    dark.click("button", "More").await?;
-    dark.click("radio", "Light").await?;
+    crate::menus::choose_setting(&dark, "Light").await?;
     dark.until("the page is light", &background(false)).await?;
     fixture.expect_no_errors(&dark).await?;
     fixture.expect_no_errors(&page).await

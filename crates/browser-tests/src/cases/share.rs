@@ -8,7 +8,7 @@ use super::person::{
 use crate::axe::expect_no_violation;
 use crate::browser::{Engine, Preferences};
 use crate::cases;
-use crate::menus::open_section;
+use crate::menus::open_branches;
 use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture, Ignored};
 use anyhow::{Context, Result, ensure};
@@ -62,7 +62,7 @@ async fn a_link_reproduces_the_run(fixture: Fixture) -> Result<()> {
     for (node, state) in ["n1", "n2", "n3"].iter().zip(&states) {
         node_is(&other, node, state).await?;
     }
-    open_section(&other, "Branches 2/2").await?;
+    ensure!(open_branches(&other).await? == "2/2", "the link has lost a branch");
     other.press("Escape").await?;
     ensure!(shared_text(&other).await? == text, "the text differs:\n{text}\n---\n{}", shared_text(&other).await?);
     let again = shared_link(&other, true).await?;
@@ -109,8 +109,8 @@ async fn a_reload_shows_as_much_as_was_played(fixture: Fixture) -> Result<()> {
     command_node(&page, "n3", "Restart").await?;
     page.press("Escape").await?;
     node_is(&page, "n3", "n3, has promised").await?;
-    let branches = open_section(&page, "Branches").await?;
-    ensure!(branches == "Branches", "a command at the end opened a branch after a reload");
+    let branches = open_branches(&page).await?;
+    ensure!(branches.is_empty(), "a command at the end opened a branch after a reload");
     fixture.expect_no_errors(&page).await
 }
 
@@ -175,7 +175,7 @@ async fn the_other_tabs_give_code_and_pictures(fixture: Fixture) -> Result<()> {
     ensure!(code.starts_with("<iframe") && code.contains(&address) && !code.contains("sandbox"), "the code is {code}");
     page.click("radio", "Link").await?;
     let markdown = copied_by(&page, "Copy Markdown link").await?;
-    ensure!(markdown == format!("[Three nodes agree]({link})"), "the Markdown is {markdown}");
+    ensure!(markdown == format!("[Three servers agree]({link})"), "the Markdown is {markdown}");
     ensure!(page.script("return history.length", vec![]).await? == entries, "the preview has added to the history");
     page.click("tab", "Picture").await?;
     page.until("the preview shows", "return document.querySelector('dialog img')?.naturalWidth").await?;
@@ -213,9 +213,9 @@ async fn the_link_and_the_code_for_students_hold_no_solution(fixture: Fixture) -
     open_text(&page, TASK).await?;
     command_node(&page, "n1", "Crash").await?;
     open_dialog(&page, "Share", "Share").await?;
-    let (own, link) = (copied_by(&page, "Copy link").await?, copied_by(&page, "Copy link for students").await?);
+    let (own, link) = (copied_by(&page, "Copy link").await?, copied_by(&page, "Copy link for a class").await?);
     until_text(&page, "the main button", "return document.querySelector('dialog .primary').value", &link).await?;
-    expect_no_violation(&page, "with a link for students").await?;
+    expect_no_violation(&page, "with a link for a class").await?;
     open_dialog(&page, "Show large", "Paxos Playground").await?;
     let scanned = scan(&page).await?;
     ensure!(scanned == link, "the QR code holds {scanned}");
@@ -304,13 +304,13 @@ async fn a_broken_link_is_explained_and_kept(fixture: Fixture) -> Result<()> {
             value(&page, "The link’s text").await?
         );
         close_dialog(&page, "This link could not be opened").await?;
-        page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
+        page.find("button", "Choose a scenario. Now open: Three servers agree").await?;
         page.until("the URL fragment is cleared", "return location.hash === ''").await?;
         fixture.expect_no_errors(&page).await?;
         // The error does not reappear after a reload.
         page.reload().await?;
         page.mounted().await?;
-        page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
+        page.find("button", "Choose a scenario. Now open: Three servers agree").await?;
         ensure!(!page.has("dialog", "This link could not be opened").await?, "{broken} is reported again");
     }
     step_to(&page, "20+1").await?;

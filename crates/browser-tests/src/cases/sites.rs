@@ -90,8 +90,8 @@ async fn a_pasted_configuration_fills_the_form(fixture: Fixture) -> Result<()> {
     page.says("This cluster stops if it loses fra.").await?;
     page.script("document.querySelector('.plan-details').open = true", vec![]).await?;
     page.find("button", "ams goes dark").await?;
-    page.click("button", "Just play").await?;
-    page.find("button", "More").await?;
+    crate::menus::go_to_place(&page, "Just play").await?;
+    page.find("button", "Tools").await?;
     fixture.expect_no_errors(&page).await
 }
 

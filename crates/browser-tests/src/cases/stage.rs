@@ -91,7 +91,7 @@ async fn the_first_lesson_shows_only_values_and_never_fades_with_reduced_motion(
     const FADE: &str = "return getComputedStyle(document.querySelector('.narrator-stop')).animationDuration";
     let page = fixture.blank(&Preferences { reduced_motion: true, ..Preferences::default() }).await?;
     page.goto(&fixture.site.url("index.html")).await?;
-    page.click("button", "Start the course").await?;
+    super::course::open_first_lesson(&page).await?;
     page.until("Go on has the focus", "return document.activeElement.id === 'go-on'").await?;
     page.until("the question is asked", REACH_QUESTION).await?;
     page.settle().await?;

@@ -206,21 +206,21 @@ async fn clicking_the_diagram_seeks(fixture: Fixture) -> Result<()> {
 async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     step_to(&page, "41+1").await?;
-    open_dialog(&page, "Choose a scenario. Now open: Three nodes agree", "Scenarios").await?;
-    page.find("button", containing("Three nodes agree open now")).await?;
+    open_dialog(&page, "Choose a scenario. Now open: Three servers agree", "Examples").await?;
+    page.find("button", containing("Three servers agree open now")).await?;
     page.fill("searchbox", "Search the scenarios", "duel ends").await?;
-    page.gone("button", containing("Three nodes agree open now")).await?;
-    open_run(&page, "Scenarios", containing("A duel, and how it ends")).await?;
+    page.gone("button", containing("Three servers agree open now")).await?;
+    open_run(&page, "Examples", containing("A duel, and how it ends")).await?;
     page.find("button", "Choose a scenario. Now open: A duel, and how it ends").await?;
     page.until("the title says so", "return document.title.startsWith('A duel, and how it ends')").await?;
     until_moment(&page, "0").await?;
     page.click("button", "Back to the previous run").await?;
-    page.find("button", "Choose a scenario. Now open: Three nodes agree").await?;
+    page.find("button", "Choose a scenario. Now open: Three servers agree").await?;
     until_moment(&page, "41+1").await?;
     // The notice now names the restored run, and its button switches back to the other run.
     page.until(
         "the notice is about this run",
-        "return document.querySelector('.notice p').textContent.includes('Three nodes agree')",
+        "return document.querySelector('.notice p').textContent.includes('Three servers agree')",
     )
     .await?;
     page.click("button", "Back to the previous run").await?;
@@ -231,7 +231,7 @@ async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
 async fn the_header_switches_the_protocol(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     page.click("button", "Switch to Raft").await?;
-    page.click("button", "Guided story").await?;
+    super::person::open_guided_story(&page).await?;
     page.find("button", "Choose a scenario. Now open: Raft elects a leader").await?;
     page.resize(800, 800).await?;
     page.click("button", "Switch to Paxos").await?;

@@ -53,10 +53,10 @@ async fn inside(fixture: &Fixture, wanted: &Preferences, attributes: &str, scena
 async fn a_readers_edit_gets_its_chain_and_a_way_back(fixture: Fixture) -> Result<()> {
     let page = inside(&fixture, &Preferences::default(), "show=flow", FORCED).await?;
     for way_back in ["Undo", "Back to the author’s run"] {
-        page.click("switch", "Mark the deciding messages").await?;
+        page.click("button", "Mark the deciding messages").await?;
         page.until("the search ends", "return document.querySelector('.flow-deciders mark')").await?;
         let at = point_on(&page, ".flow-marker", 0.88).await?;
-        page.click("switch", "Mark the deciding messages").await?;
+        page.click("button", "Mark the deciding messages").await?;
         stroke(&page, "mouse", &[at]).await?;
         page.says("After your edit, ").await?;
         page.until("the chain is open", "return document.querySelectorAll('.dock li').length > 1").await?;

@@ -45,7 +45,7 @@ async fn level_without_runtime(fixture: &Fixture, fault: Fault) -> Result<(Site,
 async fn retry_after(site: &Site, page: &Page, message: &str) -> Result<()> {
     page.says(message).await?;
     site.clear_faults();
-    page.click("button", "Retry").await
+    page.click("button", "Try again").await
 }
 
 /// A job's duration depends on the machine, so each step of its progress bar restarts the timeout.
@@ -66,7 +66,7 @@ async fn a_plan_survives_a_cut_or_stalled_download(fixture: Fixture) -> Result<(
         page.says("The simulator could not be downloaded.").await?;
         site.clear_faults();
         site.fail(file, Fault::Held);
-        page.click("button", "Retry").await?;
+        page.click("button", "Try again").await?;
         page.click("button", "Cancel").await?;
         retry_after(&site, &page, "Cancelled before all outages were played.").await?;
         let is_playing = "return document.querySelector('.course-progress progress')?.value || document.querySelector('.plan-table')";
@@ -99,7 +99,7 @@ async fn code_gets_no_mark_until_its_test_has_run(fixture: Fixture) -> Result<()
     page.says("there are no marks yet").await?;
     site.clear_faults();
     site.fail("runtime.wasm", Fault::Held);
-    page.click("button", "Retry").await?;
+    page.click("button", "Try again").await?;
     page.says("Marking…").await?;
     page.click("button", "Cancel").await?;
     site.clear_faults();
@@ -125,7 +125,7 @@ async fn a_claim_is_judged_after_a_cut_download(fixture: Fixture) -> Result<()> 
     page.click("button", "It can’t be done").await?;
     page.says("The search could not be downloaded.").await?;
     fixture.site.clear_faults();
-    page.click("button", "Retry the search").await?;
+    page.click("button", "Search again").await?;
     page.says("You’re right.").await
 }
 

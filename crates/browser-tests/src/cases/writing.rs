@@ -67,7 +67,7 @@ async fn a_scenario_is_renamed_exported_deleted_and_imported(fixture: Fixture) -
         input.dispatchEvent(new Event('change', { bubbles: true }))";
     let page = with_typo(&fixture).await?;
     page.click("button", "Close the editor").await?;
-    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Examples").await?;
     page.click("button", "Rename").await?;
     page.idle().await?;
     page.write("Homework").await?;
@@ -81,7 +81,7 @@ async fn a_scenario_is_renamed_exported_deleted_and_imported(fixture: Fixture) -
     page.gone("button", starts_with("Homework")).await?;
     page.script(CHOOSE_FILE, vec![]).await?;
     page.says("Added 1 scenario.").await?;
-    open_run(&page, "Scenarios", starts_with("Homework")).await?;
+    open_run(&page, "Examples", starts_with("Homework")).await?;
     until_text_is(&page, TYPO).await?;
     fixture.expect_no_errors(&page).await
 }
@@ -126,7 +126,7 @@ async fn reset_code_is_restored_and_the_browser_is_asked_to_keep_it(fixture: Fix
         persist: async () => (window.isAsked = true), persisted: async () => false } })";
     let page = fixture.open("index.html").await?;
     page.script(GRANT, vec![]).await?;
-    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Examples").await?;
     page.says("The browser has not promised to keep your work.").await?;
     page.press("Escape").await?;
     page.script("location.hash = 'course/level-01-majority'", vec![]).await?;
@@ -135,7 +135,7 @@ async fn reset_code_is_restored_and_the_browser_is_asked_to_keep_it(fixture: Fix
     page.click("button", starts_with("More")).await?;
     page.click("button", "Reset the code").await?;
     page.back().await?;
-    open_dialog(&page, starts_with("Choose a scenario"), "Scenarios").await?;
+    open_dialog(&page, starts_with("Choose a scenario"), "Examples").await?;
     ensure!(page.script("return !!window.isAsked", vec![]).await? == false, "the page asks by itself");
     page.click("button", "Protect from deletion").await?;
     page.says("The browser has agreed to keep your work").await?;

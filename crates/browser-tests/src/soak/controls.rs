@@ -134,8 +134,6 @@ impl Controls<'_> {
     /// Opens a menu, clicks one of the matching items if there is any, and closes the menu.
     pub async fn try_in_menu(self, menu: &str, item: &str, which: f64, across: f64) -> Result<Option<String>> {
         self.click(menu, 0.0).await?;
-        self.script("for (const it of document.querySelectorAll('.menu-panel details')) it.open = true", json!([]))
-            .await?;
         let text = self.try_click_at(item, which, across).await?;
         self.try_click(&format!("{menu}[aria-expanded=true]"), 0.0).await?;
         Ok(text)

@@ -230,9 +230,9 @@ impl<'a> Player<'a> {
 
     async fn move_slider(&mut self, before: &Status) -> Result<()> {
         let name = SLIDERS[self.below(4) as usize];
-        self.controls
-            .try_in_menu(".more-button", &format!(".faults [aria-label='{name}']"), 0.0, self.fraction() * 0.4)
-            .await?;
+        self.controls.script(&crate::menus::choose(crate::menus::TOOLS, "Faults"), serde_json::json!([])).await?;
+        self.controls.try_click_at(&format!(".faults [aria-label='{name}']"), 0.0, self.fraction() * 0.4).await?;
+        self.controls.script("document.querySelector('dialog[open]')?.close()", serde_json::json!([])).await?;
         self.count_command(name, before).await
     }
 
@@ -258,7 +258,7 @@ impl<'a> Player<'a> {
     async fn switch_branch(&mut self) -> Result<()> {
         if self
             .controls
-            .try_in_menu(".more-button", ".branch:not([aria-current])", self.fraction(), 0.5)
+            .try_in_menu(crate::menus::HISTORY, ".branch:not([aria-current])", self.fraction(), 0.5)
             .await?
             .is_some()
         {

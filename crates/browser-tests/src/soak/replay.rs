@@ -20,7 +20,7 @@ pub struct Export {
 
 impl Export {
     pub async fn take(controls: Controls<'_>) -> Result<Self> {
-        controls.click(".header .primary", 0.0).await?;
+        controls.click(".share-button", 0.0).await?;
         // These options exist only if the run has several branches.
         controls.try_click("input[name=Include]", 0.5).await?;
         let link = controls.read("dialog button[aria-label='Copy link']", "value").await?;

@@ -15,6 +15,8 @@ pub struct ExtraSettings {
     pub timing: Timing,
     /// The words of the line `hide`. Only pictures depend on them.
     pub hidden: Option<InternedText>,
+    /// One bit for each term of the line `plain`. Only pictures and explanations depend on them.
+    pub plain_terms: u16,
 }
 
 /// The settings that make a protocol as slow as the real system. A tick is then a millisecond, and 0 means not set.

@@ -35,7 +35,7 @@ impl Explanation {
         part::panels(|| {
             let chains = Chains::new(run.history(), subject.position);
             let chain = chains.chain(&chains.step_of(&subject)?);
-            let writer = ChainWriter { protocol: run.scenario().settings.protocol, lang };
+            let writer = ChainWriter::for_settings(&run.scenario().settings, lang);
             let sentences = chain.links.iter().map(|link| writer.sentence(&link.step)).collect();
             let question = writer.heading(&chain.outcome).question;
             let logs = StepLogs::of_chain(run.history(), &run.view(), &chain);

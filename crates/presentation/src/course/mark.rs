@@ -319,7 +319,7 @@ impl ClassMarker {
     }
 
     fn check_settings(&self, settings: &Settings) -> Result<(), Rejection> {
-        if *settings == self.handout.settings {
+        if settings.without_wording() == self.handout.settings.without_wording() {
             return Ok(());
         }
         let [ours, theirs] = [&self.handout.settings, settings].map(|one| format(&Scenario::new(one.clone())));

@@ -4,8 +4,10 @@
 //! the texts in order. To add one, write its `.paxos` file and list it. `tests/course.rs` then judges its answers.
 
 mod algorithms;
+pub mod article;
 mod exercises;
 mod flows;
+pub mod ideas;
 pub(crate) mod levels;
 pub mod mark;
 mod outline;
@@ -66,6 +68,12 @@ impl Chapter {
     /// Whether the chapter links to *Plan a cluster*.
     pub fn offers_planner(&self) -> bool {
         self.number == outline::OPERATIONS.number
+    }
+
+    /// Whether the article about ZooKeeper comes before the chapter's lessons.
+    #[doc(hidden)]
+    pub fn opens_with_article(&self) -> bool {
+        self.number == outline::BROADCAST.number
     }
 
     /// Whether the chapter has a deck of [`practice`] cards.

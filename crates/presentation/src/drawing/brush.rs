@@ -29,6 +29,29 @@ pub enum Paint {
     Owner(Hue),
 }
 
+impl Paint {
+    /// Returns the page's classes that use this paint as a fill and as a line.
+    pub fn classes(self) -> [Option<&'static str>; 2] {
+        let (fill, line) = match self {
+            Self::None => return [None, None],
+            Self::Ink => ("fill-ink", "line-ink"),
+            Self::Dim => ("fill-dim", "line-dim"),
+            Self::Edge => ("fill-edge", "line-edge"),
+            Self::Ground => ("fill-ground", "line-ground"),
+            Self::Panel => ("fill-panel", "line-panel"),
+            Self::Marker => ("fill-marker", "line-marker"),
+            Self::Highlight => ("fill-highlight", "line-highlight"),
+            Self::Memory => ("fill-memory", "line-memory"),
+            Self::Disk => ("fill-disk", "line-disk"),
+            Self::DiskEdge => ("fill-disk-edge", "line-disk-edge"),
+            Self::OnFill => ("fill-on-fill", "line-on-fill"),
+            Self::Bad => ("fill-bad", "line-bad"),
+            Self::Value | Self::Owner(_) => ("fill-value", "line-value"),
+        };
+        [Some(fill), Some(line)]
+    }
+}
+
 /// How much of what lies behind it a shape covers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Opacity {

@@ -4,6 +4,7 @@
 //! - `protocol` defines the `Explain` trait, which each protocol implements for its own steps and state.
 //! - `faults` explains pauses and forged messages, and `log` explains the steps that replicated logs share.
 //! - `chain` puts the steps that an outcome rests on into words.
+//! - `tries` says what a player did in a puzzle, and what came of it.
 //! - `code` lists the steps of a user's code.
 //! - `misstep` describes the step at which that code went wrong.
 //! - `proof` describes the evidence for a violation.
@@ -25,6 +26,7 @@ pub mod rules;
 pub mod state;
 #[cfg(test)]
 mod tests;
+pub mod tries;
 
 pub use self::event::{Sentence, occasion, sentence, sentences};
 pub use self::misstep::{Misstep, misstep, story_labels};

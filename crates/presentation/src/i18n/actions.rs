@@ -35,7 +35,7 @@ catalogue! {
         heal_both: "Heal both ways" | "双向恢复",
         partition: "Partition these from the rest" | "将它们划为单独的分区",
         heal_all: "Heal all links" | "恢复所有链路",
-        more_nodes: "Shift-click more nodes to partition them off." | "按住 Shift 点选更多节点，可将它们划为单独的分区。",
+        more_nodes: "Shift-click more servers to partition them off." | "按住 Shift 点选更多服务器，可将它们划为单独的分区。",
         read_only: "This run is read-only." | "此处仅供观看。",
 
         command_propose: "{node} proposes “{value}”" | "{node} 提出“{value}”",
@@ -58,7 +58,7 @@ catalogue! {
         command_latency: "set latency {span}" | "延迟设为 {span}",
         command_link_latency: "set latency of {link} to {span}" | "{link} 的延迟设为 {span}",
 
-        no_such_node: "There is no {node}: the cluster has {count:1 node|# nodes}." | "没有 {node}：集群只有 {count} 个节点。",
+        no_such_node: "There is no {node}: the cluster has {count:1 server|# servers}." | "没有 {node}：集群只有 {count} 台服务器。",
         no_such_message: "{message} is not in flight." | "{message} 不在途中。",
         never_sent: "{message} has not been sent yet." | "{message} 还没有发出。",
         node_is_down: "{node} is down." | "{node} 已宕机。",
@@ -95,11 +95,11 @@ catalogue! {
         propose_hint: "Tap a server, and it proposes a new value." | "点一台服务器，它就提出一个新值。",
         request_hint: "Tap a client or a server, and a client sends a new request." | "点一个客户端或一台服务器，客户端就发出一个新请求。",
         crash: "Crash" | "崩溃",
-        crash_name: "Crash a node" | "使节点崩溃",
-        crash_hint: "Tap a node to crash it, and again to restart it." | "点一个节点使它崩溃，再点一次则重启。",
+        crash_name: "Crash a server" | "使服务器崩溃",
+        crash_hint: "Tap a server to crash it, and again to restart it." | "点一台服务器使它崩溃，再点一次则重启。",
         cut: "Cut" | "切断",
         cut_name: "Cut a link" | "切断一条链路",
-        cut_hint: "Tap a link or a node to cut it off, and later to heal it." | "点一条链路或一个节点将其切断，之后再点则恢复。",
+        cut_hint: "Tap a link or a server to cut it off, and later to heal it." | "点一条链路或一台服务器将其切断，之后再点则恢复。",
         drop_it: "Drop" | "丢弃",
         drop_name: "Drop a message" | "丢弃一条消息",
         drop_hint: "Tap a message to drop it." | "点一条消息即可丢弃。",
@@ -110,7 +110,7 @@ catalogue! {
         flow_hint: "Click an arrow to drop it, or drag its head to delay it. Click a server’s line to propose or crash there." | "点击箭头即可丢弃，拖动箭头尖端即可延迟。点击服务器的线，即可在那里提议或使它崩溃。",
         flow_touch_hint: "Tap an arrow or a server’s line." | "点一个箭头，或一台服务器的线。",
         duel_hint: "Press both buttons to start a duel." | "两个按钮都按下，即可开始一场对决。",
-        shared_hint: "A shared run, paused where the sender left it. Your changes stay in your copy." | "这是别人分享的运行，停在对方离开的时刻。你的修改只影响你自己的副本。",
+        shared_hint: "This is your own copy. Pick an arrow to drop it, or a cross to bring it back." | "这是你自己的副本。点一个箭头即可丢弃，点叉号即可恢复。",
         gestures: "Drag a message away to drop it. Circle servers to split them off." | "把消息拖走即可丢弃。圈住几台服务器即可分区。",
     }
 }

@@ -37,7 +37,7 @@ pub(super) fn rule_text(lang: Lang, rule: ExerciseRule) -> String {
         ExerciseRule::Moves(most) => format!("一次练习最多只能操作 {most} 次。"),
         ExerciseRule::Ballots(node, most) => limit(&format!("让 {node} 发起新提案"), most),
         ExerciseRule::Timeouts(most) => limit("触发定时器", most),
-        ExerciseRule::Crashes(most) => limit("让节点崩溃", most),
+        ExerciseRule::Crashes(most) => limit("让服务器崩溃", most),
         ExerciseRule::Wipes(most) => limit("清空磁盘", most),
         ExerciseRule::Breaks(most) => limit("直接断开连接", most) + "切断链路不受此限。",
     }

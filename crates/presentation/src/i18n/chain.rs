@@ -44,7 +44,7 @@ catalogue! {
         paused: "{node} is paused, and handles nothing meanwhile." | "{node} 被暂停，期间什么也不处理。",
         wakes: "{node}’s pause ends." | "{node} 的暂停结束。",
         healed: "Cut links work again." | "被切断的链路恢复了。",
-        isolated: "{node} is cut off from all others." | "{node} 与其他所有节点隔离。",
+        isolated: "{node} is cut off from all others." | "{node} 与其他所有服务器隔离。",
         cut_link: "The link {link} is cut." | "链路 {link} 被切断。",
         partition: "The network splits into {groups}." | "网络分区为 {groups}。",
         cut: "Some links are cut: {command}." | "一些链路被切断：{command}。",
@@ -69,6 +69,30 @@ catalogue! {
         misses_no_op: "{mishap}, so {node} misses {reign}’s no-op." | "{mishap}，所以 {node} 没有得到 {reign} 的空操作。",
         reply: "{kind} reply" | "{kind} 回复",
         misses: "{mishap}, so {node} misses “{value}”." | "{mishap}，所以 {node} 没有得到“{value}”。",
+    }
+}
+
+catalogue! {
+    /// What the user did.
+    pub struct EditSteps {
+        you: "You {deeds}" | "你{deeds}",
+        you_did: "You {deeds}." | "你{deeds}。",
+        you_did_so: "You {deeds}, so {effect}." | "你{deeds}，所以 {effect}。",
+        comma: ", " | "，",
+        and: "{others} and {last}" | "{others}，又{last}",
+        dropped: "dropped {from}’s {kind} to {node}" | "丢弃了 {from} 发给 {node} 的 {kind}",
+        delayed: "delayed {from}’s {kind} to {node}" | "延迟了 {from} 发给 {node} 的 {kind}",
+        crashed: "crashed {node}" | "让 {node} 崩溃",
+        restarted: "restarted {node}" | "重启了 {node}",
+        wiped: "wiped {node}’s disk" | "清空了 {node} 的磁盘",
+        paused: "paused {node}" | "暂停了 {node}",
+        gave: "gave the command “{command}”" | "下达了命令“{command}”",
+        isolated: "cut {node} off" | "隔离了 {node}",
+        forgets_vote: "You {deeds}, so it forgets its vote for “{value}”." | "你{deeds}，它因此忘了投过“{value}”。",
+        forgets_promise: "You {deeds}, so it forgets its promise to {ballot}." | "你{deeds}，它因此忘了对 {ballot} 的承诺。",
+        never_answers: "{node} never answers it" | "{node} 不会作出回答",
+        waits: "{node} just waits" | "{node} 只能一直等",
+        never_votes: "{node} never votes for “{value}”" | "{node} 不会投票给“{value}”",
     }
 }
 
@@ -185,8 +209,8 @@ catalogue! {
         makes_version: "{client}’s “{value}” comes first, and makes the version {version}." | "{client} 的“{value}”排在前面，版本因此变成 {version}。",
         sees: "“{value}” is committed after “{earlier}”, and sees that write." | "“{value}”在“{earlier}”之后提交，所以看得到这次写入。",
         replaces: "“{value}” is committed, and replaces “{earlier}”." | "“{value}”已提交，取代了“{earlier}”。",
-        rejects: "The leader {node} rejects “{value}”: {error}." | "领导者 {node} 拒绝了“{value}”：{error}。",
-        expects_version: "The leader {node} rejects “{value}”, which expects version {version}." | "“{value}”要求版本是 {version}，所以领导者 {node} 拒绝了它。",
+        rejects: "The leader {node} refuses “{value}”: {error}." | "领导者 {node} 拒绝了“{value}”：{error}。",
+        expects_version: "The leader {node} refuses “{value}”, which expects version {version}." | "“{value}”要求版本是 {version}，所以领导者 {node} 拒绝了它。",
         reads: "{node} answers “{request}” from its own state." | "{node} 根据本地状态回答“{request}”。",
         reads_without: "{node} answers from its own state, which lacks the committed “{value}”." | "{node} 根据本地状态作答，其中还没有已提交的“{value}”。",
         lags: "{node} has stored “{value}”, but has not heard that it is committed." | "{node} 存有“{value}”，但还不知道它已提交。",

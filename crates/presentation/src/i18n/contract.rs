@@ -35,8 +35,8 @@ pub fn contract_error_text(lang: Lang, error: &ContractError) -> String {
             "有个对象包含了它自己，或者嵌套超过 32 层，因此不能存储或发送。",
         ),
         ContractRule::NotData if detail.ends_with(": [ , ]") => (
-            "An array with gaps cannot be stored or sent ({detail}). To keep something for each node, use an object: {}.",
-            "有空位的数组不能存储或发送（{detail}）。要为每个节点各存一项，请使用对象：{}。",
+            "An array with gaps cannot be stored or sent ({detail}). To keep something for each server, use an object: {}.",
+            "有空位的数组不能存储或发送（{detail}）。要为每台服务器各存一项，请使用对象：{}。",
         ),
         ContractRule::NotData if detail.starts_with("node.memory") => (
             "When this handler ends, the memory holds something that cannot be stored ({detail}). Use plain objects, arrays, strings, finite numbers and booleans.",
@@ -70,7 +70,7 @@ fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
         ContractRule::TooManyEffects => ("One call may send, save or note 1,000 times at most.", "一次调用最多发送、保存或记录 1,000 次。"),
         ContractRule::DiskReadOnly => ("node.disk is read-only. Write node.save({ name: value }).", "node.disk 是只读的。请写 node.save({ name: value })。"),
         ContractRule::ReadOnly => ("{detail}. Only node.memory can change. To change a part of node.disk, copy it with structuredClone, and save the copy.", "{detail}。只有 node.memory 可以修改。要修改 node.disk 的一部分，请用 structuredClone 复制它，再保存副本。"),
-        ContractRule::BadNode => ("There is no node {detail}. A receiver is a number from node.all.", "没有节点 {detail}。接收者应是 node.all 里的数字。"),
+        ContractRule::BadNode => ("There is no server {detail}. A receiver is a number from node.all.", "没有服务器 {detail}。接收者应是 node.all 里的数字。"),
         ContractRule::BadType => ("A message is an object whose type is one word of up to 40 letters, as in { type: \"ask\" }. This type is {detail}.", "消息是一个对象，其 type 是不超过 40 个字母的单词，如 { type: \"ask\" }。这里的 type 是 {detail}。"),
         ContractRule::BadTimer => ("A timer’s name is one word of up to 40 letters, such as \"retry\", and not {detail}.", "定时器的名字是不超过 40 个字母的单词，如 \"retry\"，不能是 {detail}。"),
         ContractRule::BadLength => ("A timer’s length is \"short\" or left out, and not {detail}.", "定时器的长度只能是 \"short\" 或省略，不能是 {detail}。"),
@@ -78,7 +78,7 @@ fn rule_words(rule: ContractRule) -> (&'static str, &'static str) {
         ContractRule::BadSlot => ("A slot is a whole number from 0 to 100,000, and not {detail}.", "槽位是 0 到 100,000 的整数，不能是 {detail}。"),
         ContractRule::BadTerm => ("A term is a whole number from 0, and not {detail}.", "任期是从 0 开始的整数，不能是 {detail}。"),
         ContractRule::BadMemory => ("node.memory must be an object, and not {detail}.", "node.memory 必须是对象，不能是 {detail}。"),
-        ContractRule::SelfMessages => ("The node sent itself over 100 messages in one step. A broadcast reaches its sender too.", "节点在一步之内给自己发了超过 100 条消息。注意广播也会发给发送者自己。"),
+        ContractRule::SelfMessages => ("The server sent itself over 100 messages in one step. A broadcast reaches its sender too.", "服务器在一步之内给自己发了超过 100 条消息。注意广播也会发给发送者自己。"),
         ContractRule::Flood => ("Over 20,000 messages and timers are pending. Does each message cause several new ones?", "待处理的消息和定时器超过了 20,000 个。是不是每条消息都会引出好几条新消息？"),
         ContractRule::TooMuchWork => ("The code has done too much work. One run may take as much as 100,000 ordinary calls.", "代码的工作量太大。一次运行最多相当于 100,000 次普通调用。"),
         ContractRule::Linearizable => ("No order of the requests explains the replies.", "请求无论怎样排序，都解释不了这些回复。"),

@@ -1,16 +1,12 @@
-//! Texts for the welcome screen, questions and the course. The lessons themselves are in [`crate::course`].
+//! Texts for the places of the site, questions and the course. The lessons themselves are in [`crate::course`].
 
 use super::fill::catalogue;
 
 catalogue! {
-    /// The build also writes these into `index.html`.
-    pub struct WelcomeWords {
-        start: "Start the course" | "开始课程",
-        start_about: "Short lessons. You predict, and the cluster answers. No background needed." | "每课只需几分钟：你来预测，集群揭晓答案。无需任何基础。",
-        resume: "Continue the course" | "继续课程",
+    /// The places of the site. The build also writes these into its header.
+    pub struct PlaceWords {
+        learn: "Learn" | "学习",
         play: "Just play" | "自由探索",
-        plan: "Plan a cluster" | "规划集群",
-        course: "Course" | "课程",
     }
 }
 
@@ -55,7 +51,7 @@ catalogue! {
 
 catalogue! {
     pub struct CourseWords {
-        contents: "Contents" | "目录",
+        start: "Start the lessons" | "开始上课",
         chapter: "Chapter {number}" | "第 {number} 章",
         lesson: "Lesson {chapter}.{number}" | "第 {chapter}.{number} 课",
         summary: "Summary and exercises" | "小结与练习",
@@ -74,7 +70,7 @@ catalogue! {
         takeaway: "Remember" | "记住这一点",
         takeaways: "What to remember" | "本章要点",
         up_next: "Up next: {title}" | "接下来：{title}",
-        explore: "Open this run in the playground" | "自由探索这次运行",
+        explore: "Open this run in Just play" | "自由探索这次运行",
         know: "I know this" | "这章我会了",
         know_about: "Test yourself with one question" | "用一道题检验自己",
         known: "You know this chapter, so you can move on." | "你已掌握本章内容，可以直接往下学。",
@@ -94,27 +90,37 @@ catalogue! {
 
 catalogue! {
     pub struct ContentsWords {
-        finished: "{done} of {count} lessons finished. Take them in any order." | "已完成 {done} 课，共 {count} 课。可以按任意顺序学习。",
+        chapters: "Chapters" | "各章",
+        done_count: "{done} of {count} done" | "已完成 {done}/{count}",
+        puzzles_about: "break it" | "破坏它",
+        lessons_about: "see why" | "看懂它",
+        levels: "Code levels" | "关卡",
+        levels_about: "build it" | "实现它",
+        puzzle: "Puzzle" | "谜题",
+        lesson: "Lesson" | "课",
+        level: "Code level" | "关卡",
+        practice_about: "five cards a round" | "每轮五张卡片",
+        tutorial: "tutorial" | "教程",
+        article: "How ZooKeeper keeps its copies equal" | "ZooKeeper 如何让副本保持一致",
+        printable: "These lessons as pages, to read or print" | "这些课的网页版，可阅读或打印",
         stays_here: "Your progress stays in this browser." | "进度只保存在此浏览器中。",
         solved_count: "{done} of {count} solved" | "已完成 {done}/{count}",
         known_tag: "You know this" | "已掌握",
         quiz_about: "{count} questions about runs that the lessons don’t show." | "共 {count} 道题，都来自课程中没有出现过的运行。",
-        glossary_about: "The terms of the course, in a sentence or two each." | "用一两句话解释课程中的每个术语。",
-        paths: "Short paths" | "快速路线",
+        glossary_about: "The terms of the lessons, in a sentence or two each." | "用一两句话解释课程中的每个术语。",
+        paths: "Short paths, seven lessons each" | "快速路线，每条七课",
         first_path: "Paxos in 20 minutes" | "20 分钟学会 Paxos",
         first_path_about: "Why agreeing is hard, and how a majority does it." | "共识难在哪，多数派如何做到。",
         second_path: "How Raft works" | "Raft 的原理",
         second_path_about: "How a leader is elected, and how logs are repaired." | "领导者如何选出，日志如何修复。",
         third_path: "Running ZooKeeper" | "运维 ZooKeeper",
         third_path_about: "Sessions, stale reads, lost disks and lost sites." | "会话、旧值、坏盘与机房故障。",
-        path_length: "{count} lessons" | "共 {count} 课",
-        path_progress: "{done} of {count} lessons" | "已完成 {done}/{count} 课",
         start: "Start" | "开始",
-        go_on: "Go on" | "继续",
-        again: "Start over" | "再学一遍",
+        start_with: "Start: {title}" | "开始：{title}",
+        go_on: "Go on: {title}" | "继续：{title}",
         watch: "Watch" | "观看",
-        search: "Search lessons, puzzles, glossary, scenarios and the bug lab" | "搜索各课、谜题、术语、场景和错误实验室",
-        search_hint: "Search for a term, or ask a question" | "搜索术语，或直接提问",
+        search: "Search lessons, puzzles, glossary, examples and the bug lab" | "搜索各课、谜题、术语、示例和错误实验室",
+        search_hint: "Search, or ask a question" | "搜索，或直接提问",
         clear: "Clear the search" | "清除搜索",
         results: "{count:No results|1 result|# results}" | "{count:没有结果|1 条结果|# 条结果}",
         too_long: "The search reads only the first {count} characters." | "搜索只读取前 {count} 个字符。",
@@ -123,7 +129,7 @@ catalogue! {
         definition: "From the glossary" | "来自术语表",
         best: "Best matches" | "最相关",
         lessons: "Lessons" | "课",
-        scenarios: "Scenarios" | "场景",
+        scenarios: "Examples" | "示例",
     }
 }
 

@@ -11,7 +11,7 @@ catalogue! {
         copy_failed: "Select the text and copy it manually" | "请选中后手动复制",
         save_file: "Save as a file" | "存为文件",
 
-        gallery: "Scenarios" | "场景",
+        gallery: "Examples" | "示例",
         gallery_about: "Each scenario opens at its start. Change anything and it becomes your own run." | "每个场景都从头开始。一旦你在其中操作，它就成为你自己的运行。",
         gallery_current: "open now" | "当前打开",
         gallery_new: "Start a new run" | "改为新建运行",
@@ -71,8 +71,8 @@ catalogue! {
         keys_time: "Time" | "时间",
         keys_run: "The run" | "运行",
         keys_message: "A selected message" | "选中的消息",
-        keys_node: "A selected node" | "选中的节点",
-        keys_link: "A selected link, or several nodes" | "选中的链路或多个节点",
+        keys_node: "A selected server" | "选中的服务器",
+        keys_link: "A selected link, or several servers" | "选中的链路或多台服务器",
         key_space: "Space" | "空格",
         key_play: "Play, pause, or go on from a caption" | "播放、暂停，或从解说处继续",
         key_step: "Step back or forward" | "后退一步、前进一步",
@@ -93,7 +93,7 @@ catalogue! {
         key_wipe: "Wipe its disk" | "清空磁盘",
         key_isolate: "Isolate" | "隔离",
         key_propose: "Propose a value" | "提出一个值",
-        key_cut: "Cut or heal the link, or partition the selected nodes from the rest" | "切断或恢复；选中多个节点时：切断它们与其余节点的链路",
+        key_cut: "Cut or heal the link, or partition the selected servers from the rest" | "切断或恢复；选中多台服务器时：切断它们与其余服务器的链路",
         key_help: "Show this list" | "显示本列表",
 
         properties: "Is it still correct?" | "还正确吗？",

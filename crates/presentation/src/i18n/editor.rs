@@ -5,10 +5,10 @@ use super::fill::catalogue;
 catalogue! {
     /// The labels that the page shows before the editor opens.
     pub struct EditorLabels {
-        scenario: "Scenario" | "场景",
+        scenario: "Scenario" | "场景文本",
         about: "Write the scenario beside the stage" | "在集群图旁编写场景",
         code: "Code" | "代码",
-        code_about: "Write your own node in JavaScript" | "用 JavaScript 自己写节点",
+        code_about: "Write your own server in JavaScript" | "用 JavaScript 自己写服务器",
         add: "Add" | "添加",
     }
 }
@@ -22,7 +22,7 @@ catalogue! {
         close: "Close the editor" | "关闭编辑器",
         loading: "Loading the editor …" | "正在加载编辑器……",
         not_loaded: "The editor could not be loaded. Check your connection." | "编辑器未能加载。请检查网络连接。",
-        retry: "Retry" | "重试",
+        retry: "Try again" | "再试一次",
         here: "the run is here" | "运行到此处",
         sound: "No problems" | "没有问题",
         hint: "Click a line to go to its moment." | "点击某一行即可跳到它的时刻。",
@@ -69,7 +69,7 @@ catalogue! {
         task_at: "Exercise from t = {moment}: what should learners do?" | "从 t = {moment} 开始的练习：要学生做什么？",
         solve_it: "Now solve it on the stage, and play on until the goal is reached." | "现在请在图中完成它，并继续播放到目标达成。",
         solution: "{count:1 command|# commands} up to t = {moment} will be the model solution. Learners get as many crashes and elections as you used. Other lines after the start become comments." | "到 t = {moment} 为止的 {count} 条命令将成为参考解法。学生可用的崩溃和选举次数与你所用的相同。开始之后的其他行会变成注释。",
-        goals: "Goals. Pick a node with Select to see what is true of it." | "目标。用“选择”工具点击节点，可查看关于它的事实。",
+        goals: "Goals. Pick a server with Select to see what is true of it." | "目标。用“选择”工具点击服务器，可查看关于它的事实。",
         save_exercise: "Make the exercise" | "生成练习",
     }
 }

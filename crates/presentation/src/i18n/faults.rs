@@ -32,7 +32,7 @@ catalogue! {
         mark_forged: "forged" | "伪造",
         role: "paused" | "暂停中",
         paused: "{node} pauses until tick {until}." | "{node} 暂停，直到第 {until} 拍。",
-        paused_why: "This is like a long garbage collection or a VM migration. Its messages and timers wait, and it doesn’t notice the pause. Other nodes see only silence." | "这就像长时间的垃圾回收或虚拟机迁移：消息和定时器都被搁置，它自己却毫无察觉。其他节点只会发现它没有响应。",
+        paused_why: "This is like a long garbage collection or a VM migration. Its messages and timers wait, and it doesn’t notice the pause. Other servers see only silence." | "这就像长时间的垃圾回收或虚拟机迁移：消息和定时器都被搁置，它自己却毫无察觉。其他服务器只会发现它没有响应。",
         woke: "{node} resumes." | "{node} 继续运行。",
         woke_why: "It doesn’t know that it was paused, so its view may be out of date. It now handles any waiting messages and overdue timers." | "它不知道自己暂停过，掌握的信息可能已经过时。现在它开始处理积压的消息和已到期的定时器。",
         set_disk: "A write now takes {span:1 tick|# ticks}." | "现在每次写入需要 {span} 拍。",

@@ -46,6 +46,7 @@ catalogue! {
         would_be_committed: "{value} would be committed" | "将会提交 {value}",
         would_win: "{node} would win" | "{node} 将会当选",
         answered: "done" | "完成",
+        no_value: "no value" | "没有值",
         reports_briefly: "reports" | "报告",
         had_won: "before: {node} won" | "原先 {node} 当选",
         voted_in: "{nodes} voted in {ballot}" | "{nodes} 在 {ballot} 投票",

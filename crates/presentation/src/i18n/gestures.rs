@@ -7,7 +7,7 @@ catalogue! {
     pub struct GestureWords {
         pull: "Drag the message off its link to drop it" | "把消息拖离链路即可丢弃",
         will_drop: "Let go to drop {message}" | "松开即丢弃 {message}",
-        circle: "Circle some nodes to cut them off from the rest" | "圈住部分节点，把它们与其余节点隔开",
+        circle: "Circle some servers to cut them off from the rest" | "圈住部分服务器，把它们与其余服务器隔开",
         will_partition: "Let go to cut off {nodes}" | "松开即隔开 {nodes}",
         will_heal: "Let go to heal every link" | "松开即恢复所有链路",
         done: "Done: {command}." | "已执行：{command}。",
@@ -24,11 +24,11 @@ catalogue! {
         drag_message: "Pull a message off its link to drop it" | "把消息拖离链路即可丢弃",
         drag_diagram: "In the flow: delay a message, move a command, or scroll" | "在消息流图中：延迟消息、移动命令或滚动",
         lasso: "Lasso" | "圈选",
-        lasso_does: "Circle nodes to partition them, or all nodes to heal. On a touch screen, start sideways or press and hold first." | "圈住部分节点形成分区，全部圈住则恢复。触摸时请先横向划动或长按。",
+        lasso_does: "Circle servers to partition them, or all servers to heal. On a touch screen, start sideways or press and hold first." | "圈住部分服务器形成分区，全部圈住则恢复。触摸时请先横向划动或长按。",
         right_click: "Right-click" | "右键",
-        right_click_does: "Open the menu of a node, message or link" | "打开节点、消息或链路的菜单",
+        right_click_does: "Open the menu of a server, message or link" | "打开服务器、消息或链路的菜单",
         hover: "Hover" | "悬停",
-        hover_does: "See what caused a message or a node’s last step" | "查看消息或节点上一步的起因",
+        hover_does: "See what caused a message or a server’s last step" | "查看消息或服务器上一步的起因",
         cancel: "Cancel a drag or lasso" | "取消拖动或圈选",
     }
 }

@@ -59,7 +59,7 @@ catalogue! {
         run_quorums: "Run with these quorums" | "按这样的法定人数运行",
         run_plain: "Run without mistakes" | "不带错误运行",
         run_plain_lock: "Run with a plain lock" | "用普通的锁运行",
-        check: "Guess, then check…" | "先猜，再检查……",
+        check: "Check…" | "检查……",
         none: "Switch all off" | "全部关闭",
         to_lab: "Switch on a mistake…" | "启用一个错误……",
     }

@@ -5,7 +5,7 @@ use super::fill::catalogue;
 catalogue! {
     pub struct LibraryWords {
         heading: "My scenarios" | "我的场景",
-        about: "This browser saves what you write. It has room for about {megabytes} MB: {long} texts of {kilobytes} KB, or {short} short ones. An export also holds your levels’ code and your course progress." | "你写的内容保存在此浏览器中，容量约 {megabytes} MB：可存 {long} 篇 {kilobytes} KB 的文本，或 {short} 篇短文本。导出的文件还包含各关卡的代码和课程进度。",
+        about: "This browser saves what you write. It has room for about {megabytes} MB: {long} texts of {kilobytes} KB, or {short} short ones. An export also holds your levels’ code and your progress in Learn." | "你写的内容保存在此浏览器中，容量约 {megabytes} MB：可存 {long} 篇 {kilobytes} KB 的文本，或 {short} 篇短文本。导出的文件还包含各关卡的代码和学习进度。",
         persistent: "The browser has agreed to keep your work until you clear this site’s data." | "浏览器已同意保留你的内容，直到你清除本网站的数据。",
         not_persistent: "The browser has not promised to keep your work. It may delete it when space runs short, and Safari does after seven days without a visit. Export it to be safe." | "浏览器没有承诺保留你的内容：空间不足时可能将其删除，Safari 还会在七天未访问后删除。请导出备份。",
         persistence_refused: "The browser has declined, so it may still delete your work. Export it to be safe."
@@ -26,7 +26,7 @@ catalogue! {
         deleted: "Deleted." | "已删除。",
         imported: "Added {count:no scenarios|1 scenario|# scenarios}." | "已添加 {count} 个场景。",
         imported_levels: "Added the code of {count:1 level|# levels}." | "已添加 {count} 个关卡的代码。",
-        imported_progress: "Added course progress." | "已添加课程进度。",
+        imported_progress: "Added your progress in Learn." | "已添加学习进度。",
         nothing_new: "This browser already has everything in that file." | "该文件的全部内容已在此浏览器中。",
         import_stopped: "The rest was not imported: {reason}" | "其余内容未导入：{reason}",
         other_file: "This file is neither an export from this page nor a valid scenario." | "该文件既不是本页面导出的文件，也不是有效的场景。",

@@ -76,7 +76,7 @@ catalogue! {
         cancel: "Cancel" | "取消",
         not_loaded: "The test could not be downloaded, so there are no marks yet. Check your connection." | "测试程序未能下载，因此还没有批改结果。请检查网络连接。",
         crashed: "The test stopped at line {line} of the list: {error}" | "测试在名单的第 {line} 行停止了：{error}",
-        retry: "Retry" | "重试",
+        retry: "Try again" | "再试一次",
         progress: "Marking…" | "正在批改…",
         download: "Download CSV" | "下载 CSV",
         marks: "Marks" | "批改结果",

@@ -40,6 +40,7 @@ pub mod navigation;
 pub mod omission;
 pub mod order;
 pub mod panels;
+pub mod plain;
 pub(crate) mod plan;
 pub mod plan_form;
 pub mod practice;

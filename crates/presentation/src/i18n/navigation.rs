@@ -4,24 +4,48 @@ use super::fill::catalogue;
 
 catalogue! {
     pub struct NavigationWords {
-        protocol: "{protocol} {servers}: protocols and examples" | "{protocol} {servers}：协议与示例",
+        protocol: "{protocol} {servers}: protocols and new runs" | "{protocol} {servers}：协议与新建运行",
         switch_to: "Switch to {protocol}" | "切换到 {protocol}",
         servers: "{count:1 server|# servers}" | "{count} 台服务器",
         cluster_size: "Servers" | "服务器数量",
         pictures: "What to show" | "显示内容",
         both: "Both" | "两者",
-        menu: "More" | "更多",
+        history: "Redo and branches" | "重做与分支",
+        make_puzzle: "Drop a message so that the other value is chosen. Then press Share, and Puzzle." | "丢弃一条消息，让另一个值被选定。然后按“分享”，再按“谜题”。",
         ask_why: "This step" | "这一步",
         examples: "Examples" | "示例",
-        search: "Search the scenarios" | "搜索场景",
-        found: "{count:No scenario matches.|1 scenario matches.|# scenarios match.}" | "{count:没有匹配的场景。|找到 1 个场景。|找到 # 个场景。}",
+        search: "Search the examples" | "搜索示例",
+        found: "{count:No example matches.|1 example matches.|# examples match.}" | "{count:没有匹配的示例。|找到 1 个示例。|找到 # 个示例。}",
         more: "More: bounds, random runs and your guess" | "更多：搜索范围、随机运行和你的猜测",
     }
 }
 
 catalogue! {
+    /// The name of *Tools*, and one line for each of its items.
+    pub struct ToolsMenuWords {
+        tools: "Tools" | "工具",
+        faults: "Lose, double or slow down messages." | "让消息丢失、重复或变慢。",
+        lab: "Switch on a well-known mistake." | "打开一个广为人知的错误。",
+        check: "Try every schedule, or random faults." | "尝试每一种调度，或随机故障。",
+        scenario: "This run as text, with your captions." | "这次运行的文本，可以加上解说。",
+        code: "Write your own server in JavaScript." | "用 JavaScript 写自己的服务器。",
+        lecture: "Large type for a projector." | "适合投影的大字号。",
+    }
+}
+
+catalogue! {
+    pub struct OperateWords {
+        operate: "Operate" | "运维",
+        plan: "Plan a cluster" | "规划集群",
+        files: "ZooKeeper’s files" | "ZooKeeper 的文件",
+    }
+}
+
+catalogue! {
     pub struct GreetingWords {
-        moves: "The sender’s moves:" | "分享者的操作：",
+        moves: "The sender" | "分享者",
+        proposed: "let {node} propose “{value}”" | "让 {node} 提议“{value}”",
+        sent: "let {node} send “{value}”" | "让 {node} 发送“{value}”",
         decides: "Move {number} decides the run. Without it" | "第 {number} 步决定了结果。没有它",
         linked: "This run was shared as a link." | "这是通过链接分享的一次运行。",
         watch: "Watch from the start" | "从头观看",
@@ -45,8 +69,9 @@ catalogue! {
         restart: "Restart {node}" | "重启 {node}",
         request: "Let {node} send “{value}”" | "让 {node} 发送“{value}”",
         chosen: "“{value}” is chosen. Paxos decides only once, so no later proposal can change that." | "“{value}”已被选定。Paxos 只做一次决定，之后的任何提案都改变不了它。",
-        again: "Start again" | "重新开始",
+        again: "New run" | "新建运行",
         story: "Guided story" | "带解说的示例",
+        story_about: "Start here: {protocol}, one caption at a time." | "从这里开始：跟着解说一步步看 {protocol}。",
         resting: "The cluster has run by itself for a long time, so it has paused." | "集群已经自行运行了很久，所以暂停了。",
         go_on: "Keep running" | "继续运行",
         reply_needs_play: "The request is sent. Its reply waits for the run to go on: press Play." | "请求已发出。运行继续之后才会有答复：请按“播放”。",

@@ -90,7 +90,7 @@ catalogue! {
         cancelled: "Cancelled before all outages were played." | "已取消，故障尚未模拟完。",
         not_loaded: "The simulator could not be downloaded. Check your connection." | "模拟程序未能下载。请检查网络连接。",
         crashed: "The simulator stopped: {error}" | "模拟程序停止了：{error}",
-        retry: "Retry" | "重试",
+        retry: "Try again" | "再试一次",
         about: "{servers:1 server|# servers} in {sites:1 site|# sites}" | "{sites} 个机房，共 {servers} 台服务器",
         try_it: "Try it" | "试一试",
         try_layout: "Try {layout}" | "试试 {layout}",

@@ -40,7 +40,7 @@ catalogue! {
         streak: "{count} of 3" | "{count}/3",
         missed: "Missed last time" | "上次答错了",
         again: "Another round" | "再来一轮",
-        go_on: "Go on with the course" | "继续学习",
+        go_on: "Go on learning" | "继续学习",
         for_class: "This link deals other cards to each learner. After the round, they press “Hand in”." | "这个链接会给每位学生发不同的卡片。做完一轮后，他们点“交作业”即可。",
         broken: "This address holds no round that can be read, so here is a new one." | "这个地址里的那一轮无法读取，所以重新发了一轮。",
         run_title: "A practice card" | "一张自测卡片",

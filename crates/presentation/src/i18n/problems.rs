@@ -112,7 +112,7 @@ fn expected_text(expected: ExpectedInput) -> String {
         ExpectedInput::Allowance => "搜索范围",
         ExpectedInput::Timer(_) => "定时器",
         ExpectedInput::Site => "机房名",
-        ExpectedInput::Node => "节点",
+        ExpectedInput::Node => "服务器",
         ExpectedInput::Link => "链路",
         ExpectedInput::Connection => "连接",
         ExpectedInput::Message => "消息",
@@ -139,10 +139,10 @@ fn expected_text(expected: ExpectedInput) -> String {
 fn cluster_problem(problem: &Problem) -> String {
     match problem {
         Problem::NoSuchNode { found, node_count } => {
-            format!("没有节点 {found}：此场景有 {node_count} 个节点，最后一个是 n{node_count}。")
+            format!("没有服务器 {found}：此场景有 {node_count} 台服务器，最后一个是 n{node_count}。")
         }
         Problem::NoSuchClient { found, client_count: 0 } => {
-            format!("没有客户端 {found}：此场景的协议没有客户端；节点叫 n1、n2 等。")
+            format!("没有客户端 {found}：此场景的协议没有客户端；服务器叫 n1、n2 等。")
         }
         Problem::NoSuchClient { found, client_count } => {
             format!("没有客户端 {found}：此场景有 {client_count} 个，最后一个是 c{client_count}；个数由“clients”设置。")
@@ -151,7 +151,9 @@ fn cluster_problem(problem: &Problem) -> String {
             true => format!("{found} 是客户端，此处应为服务器。是否想写“{suggestion}”？"),
             false => format!("{found} 是服务器，此处应为客户端。是否想写“{suggestion}”？"),
         },
-        Problem::MessageOfTwo => "此场景在两种协议下运行，它们的消息并不相同：请改为指定节点、链路与时间。".to_owned(),
+        Problem::MessageOfTwo => {
+            "此场景在两种协议下运行，它们的消息并不相同：请改为指定服务器、链路与时间。".to_owned()
+        }
         Problem::NotOfProtocol { word, protocol } => {
             format!("协议“{}”不支持“{word}”。", protocol.word())
         }
@@ -161,7 +163,7 @@ fn cluster_problem(problem: &Problem) -> String {
         Problem::BranchOfNone { at } => {
             format!("需要写明父分支的序号，主分支是 1。是否想写“branch from 1 at {at}”？")
         }
-        Problem::ToItself(node) => format!("{node} 与自身之间没有链路：请指定两个不同的节点。"),
+        Problem::ToItself(node) => format!("{node} 与自身之间没有链路：请指定两个不同的服务器。"),
         Problem::WrongSender { message, suggestion } => format!(
             "{} 由其提案编号的所有者 {} 发出，而不是 {}。是否想写“{suggestion}”？",
             message.label, message.label.ballot.node, message.from
@@ -211,7 +213,7 @@ fn form_problem(problem: &Problem) -> String {
         Problem::NoCommand(said) => format!("这条命令被拒绝：{said}"),
         Problem::CommandLeftOut(name) => format!("“{name}”是 zkCli 的命令，这里没有实现。"),
         Problem::InvalidPath(reason) => format!("路径无效：{reason}"),
-        Problem::HealOfNode(node) => format!("{node} 是节点，而 heal 只用于链路。是否想写“heal”（恢复全部链路）？崩溃之后请用“restart {node}”。"),
+        Problem::HealOfNode(node) => format!("{node} 是服务器，而 heal 只用于链路。是否想写“heal”（恢复全部链路）？崩溃之后请用“restart {node}”。"),
         Problem::NoExpireCommand => "“expire”不是命令。是否想写“isolate”或“pause”？客户端没有消息，会话就会自行过期。要立即结束会话，请触发领导者的定时器，如“fire n3 session c1”。".to_owned(),
         Problem::TextNotClosed => "此文本在本行内没有结束的双引号 \"。".to_owned(),
         Problem::BadEscape(_) => "反斜杠之后只能是 \"、\\ 或 n。".to_owned(),
@@ -228,7 +230,7 @@ fn form_problem(problem: &Problem) -> String {
 fn quantity_name(quantity: Quantity) -> &'static str {
     match quantity {
         Quantity::Moves => "操作次数",
-        Quantity::Nodes => "节点数",
+        Quantity::Nodes => "服务器数",
         Quantity::Clients => "客户端数",
         Quantity::Observers => "观察者数",
         Quantity::Slot => "槽位",

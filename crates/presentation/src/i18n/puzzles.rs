@@ -3,7 +3,12 @@
 use super::Lang;
 use super::facts::{clause, sentence, within_sentence};
 use super::fill::{catalogue, fill};
+use super::protocol::Names;
+use super::shell::bilingual;
+use paxos_engine::node::NodeId;
 use paxos_engine::sim::Mishap;
+use paxos_protocols::with_protocol;
+use paxos_session::Session;
 use paxos_session::puzzles::{DELAY_STEPS, MAX_PUZZLE_EVENTS, NoPuzzle, PuzzleDraft, PuzzleView, Solution};
 use paxos_session::scenario::{Bilingual, EditBudget, EditKind, Expectation, MAX_EDITS, Scenario, Settings};
 
@@ -11,14 +16,15 @@ catalogue! {
     /// What the other screens need. The rest loads with a puzzle.
     pub struct PuzzleLink {
         puzzles: "Puzzles" | "谜题",
+        all: "All puzzles" | "全部谜题",
         number: "Puzzle {number}" | "谜题 {number}",
+        number_of: "Puzzle {number} of {last}" | "谜题 {number} / {last}",
         after_lesson: "Now do it yourself:" | "现在自己试试：",
     }
 }
 
 catalogue! {
     pub struct PuzzleLabels {
-        all: "All puzzles" | "全部谜题",
         about_all: "Each puzzle shows a run and sets a goal. Drop or delay a message, or crash a server, and see what follows. Some goals cannot be reached."
             | "每道谜题都给出一次运行和一个目标。丢弃或延迟消息，或者让服务器崩溃，看看会发生什么。有些目标是无法达成的。",
         by_hand: "One more, in which you deliver every message yourself:" | "还有一道题，每条消息都由你亲自投递：",
@@ -28,14 +34,27 @@ catalogue! {
         hint: "Hint" | "提示",
         impossible: "It can’t be done" | "这做不到",
         again: "Try again" | "再试一次",
-        next: "Next" | "下一题",
-        go_on: "Go on with the course" | "继续学习",
+        next: "Next: {title}" | "下一题：{title}",
+        go_on: "Go on" | "继续",
+        more: "More puzzles" | "更多谜题",
+        why_impossible: "Why can’t it be done?" | "为什么做不到？",
+        close: "Close" | "关闭",
+        wrong_reason: "That does not stop you here." | "在这里，这一点拦不住你。",
+        sent: "Someone sent you a puzzle." | "有人发给你一道谜题。",
+        sent_value: "{count} servers try to agree on a value with {protocol}." | "{count} 台服务器正在用 {protocol} 就一个值达成一致。",
+        sent_log: "{count} servers try to keep the same data with {protocol}." | "{count} 台服务器正在用 {protocol} 保持数据一致。",
+        start_small: "New to this? Start small" | "第一次玩？从简单的开始",
+        time_down: "Time runs down." | "时间向下流逝。",
+        time_right: "Time runs to the right." | "时间向右流逝。",
+        cheer: "{fact}!" | "{fact}！",
+        like_sender: "Like the sender, you needed {count:one edit|# edits}." | "和出题的人一样，你用了 {count} 处修改。",
         lesson: "Lesson: {title}" | "相关的课：{title}",
-        share: "Share without the solution" | "分享（不含解法）",
+        share: "Share" | "分享",
+        share_about: "Copy a link without the solution" | "复制不含解法的链接",
         copied: "The link is copied." | "链接已复制。",
         send_answer: "Send your answer" | "发送你的答案",
         send_back: "Send your solution" | "发送你的解法",
-        solved: "Solved." | "解出来了。",
+        solved: "Solved!" | "解出来了！",
         shorter: "This solution takes {count:1 edit|# edits}, although the puzzle allows {budget}." | "这个解法只用了 {count} 处修改，而谜题允许 {budget} 处。",
         as_long: "This solution takes {count:1 edit|# edits}, as many as the puzzle allows." | "这个解法用了 {count} 处修改，正好是谜题允许的数目。",
         failed: "Not yet." | "还没成功。",
@@ -51,14 +70,13 @@ catalogue! {
         some_delays: "{count} delays for each message" | "每条消息的 {count} 种延迟",
         some_moments: "a fault in each gap between a server’s events" | "在服务器任意两个事件之间的故障",
         unchanged: "Your {count:edit has|edits have} not changed that." | "你的 {count} 处修改没有改变这一点。",
-        too_late: "The steps above happen before your {count:edit|edits}." | "上面这些步骤都发生在你的 {count} 处修改之前。",
-        doubt: "Ask yourself what would have to go wrong, and whether your edits can cause that." | "想一想：必须出什么问题才能达成目标？你的修改能造成这个问题吗？",
+        too_late: "That was settled before your {count:edit|edits}." | "在你的 {count} 处修改之前，这就已经定了。",
         no_hint: "The search finds no way. Perhaps there is none." | "搜索没有找到任何解法。也许根本就没有。",
         dead_end: "The search finds no way on from these edits. Try again." | "从这些修改出发，搜索没有找到解法。再试一次吧。",
         look_at_messages: "Look at what {node} receives." | "看看 {node} 收到了什么。",
         look_at_node: "Look at what {node} knows, and when." | "看看 {node} 在什么时候知道了什么。",
-        drop_marked: "Drop the marked “{kind}” from {from} to {to}." | "丢弃标出的那条从 {from} 到 {to} 的“{kind}”。",
-        delay_marked: "Delay the marked “{kind}” from {from} to {to} by {ticks} ticks." | "把标出的那条从 {from} 到 {to} 的“{kind}”延迟 {ticks} 拍。",
+        drop_marked: "Drop the marked message from {from} to {to}." | "丢弃标出的那条从 {from} 到 {to} 的消息。",
+        delay_marked: "Delay the marked message from {from} to {to} by {ticks} ticks." | "把标出的那条从 {from} 到 {to} 的消息延迟 {ticks} 拍。",
         fault_marked: "Try this at the mark, at tick {tick}: {command}." | "在标记处（第 {tick} 拍）试试：{command}。",
         click: "Click" | "点击",
         tap: "Tap" | "轻点",
@@ -76,14 +94,42 @@ catalogue! {
         wipes: "{count:No wipes|1 wipe|# wipes} left" | "还能清空 {count} 次",
         pauses: "{count:No pauses|1 pause|# pauses} left" | "还能暂停 {count} 次",
         cuts: "{count:No cuts|1 cut|# cuts} left" | "还能隔离 {count} 次",
-        as_puzzle: "As a puzzle" | "作为谜题",
+        tab: "Puzzle" | "谜题",
+        no_edits: "A puzzle is made from your own run. Drop or delay a message, or crash a server, so that the outcome changes. Then come back here."
+            | "谜题来自你自己的运行。丢弃或延迟一条消息，或者让一台服务器崩溃，使结果发生改变，然后再回到这里。",
+        is_task: "This run is a task already. Send it with its link." | "这次运行本身就是一道题，直接发送它的链接即可。",
         copy_puzzle: "Copy puzzle" | "复制谜题",
-        as_puzzle_about: "Your run without your {count:edit|# edits}. The goal: {goal}." | "去掉你的 {count} 处修改后的运行。目标：{goal}。",
+        as_puzzle_about: "Your friend gets this run without your {count:edit|# edits}. The goal: {goal}." | "朋友拿到的是去掉你的 {count} 处修改后的运行。目标：{goal}。",
         no_outcome: "Your edits change no outcome that a goal could state." | "你的修改没有改变任何可以作为目标的结果。",
         only_luck: "Your edits change the outcome only by luck, so nobody could work them out." | "你的修改只是碰巧改变了结果，别人无法推理出来。",
         too_large: "A puzzle can have at most {events} events, and {edits} edits of one kind." | "一道谜题最多只能有 {events} 个事件，每种修改最多 {edits} 处。",
         made_title: "A puzzle" | "一道谜题",
         made_task: "{instead} Change the run so that {goal}." | "{instead}请修改这次运行，使得：{goal}。",
+    }
+}
+
+catalogue! {
+    /// The front page, which is the first puzzle.
+    pub struct FrontWords {
+        click: "Each arrow is a message. Click one to drop it." | "每个箭头是一条消息，点击即可丢弃。",
+        tap: "Each arrow is a message. Tap one to drop it." | "每个箭头是一条消息，轻点即可丢弃。",
+        go_on: "Go on learning" | "继续学习",
+        last_run: "Your last run" | "你上次的运行",
+    }
+}
+
+catalogue! {
+    /// What follows the last puzzle of a protocol.
+    pub struct EndingWords {
+        progress: "{done} of {count} solved" | "已解出 {done} / {count}",
+        unfinished: "These puzzles have more to show you." | "这些谜题还有更多可以发现。",
+        shown: "What you showed" | "你证明了什么",
+        open: "Not solved yet" | "还没解出",
+        share: "Share “{title}”" | "分享“{title}”",
+        own: "Make your own." | "自己出一道。",
+        own_about: "Break a run in Just play, and send it to a friend as a puzzle." | "在“自由探索”里破坏一次运行，再把它作为谜题发给朋友。",
+        make: "Make a puzzle" | "出一道谜题",
+        lessons: "Next: the lessons" | "接下来：各课",
     }
 }
 
@@ -128,15 +174,11 @@ pub fn instruction(lang: Lang, left: &EditBudget, is_touch: bool) -> String {
     texts.map(say).collect::<Vec<_>>().join(lang.pick(" ", ""))
 }
 
-/// Says what is true in place of the first goal that is missed.
-pub fn instead(lang: Lang, settings: &Settings, puzzle: &PuzzleView) -> String {
-    puzzle.missed_goal().map(|goal| sentence(lang, settings, &goal.facts)).unwrap_or_default()
-}
-
 /// Compares a solution's length with the budget.
-pub fn length(lang: Lang, puzzle: &PuzzleView) -> String {
+pub fn length(lang: Lang, puzzle: &PuzzleView, is_made: bool) -> String {
     let words = PuzzleLabels::of(lang);
-    let text = if puzzle.left.total() > 0 { words.shorter } else { words.as_long };
+    let same = if is_made { words.like_sender } else { words.as_long };
+    let text = if puzzle.left.total() > 0 { words.shorter } else { same };
     fill(text, &[("count", &puzzle.edit_count()), ("budget", &puzzle.budget.total())])
 }
 
@@ -167,9 +209,31 @@ pub fn hint(lang: Lang, solution: &Solution, is_plain: bool) -> String {
         Mishap::Loss => words.drop_marked,
         Mishap::Delay(_) => words.delay_marked,
     };
-    let kind = super::naming::kind_word(lang, name.label.kind);
     let ticks = mishap.delay_ticks().unwrap_or_default();
-    fill(text, &[("node", &name.to), ("kind", &kind), ("from", &name.from), ("to", &name.to), ("ticks", &ticks)])
+    fill(text, &[("node", &name.to), ("from", &name.from), ("to", &name.to), ("ticks", &ticks)])
+}
+
+/// Whether the puzzle was made from a run, and so has a solution.
+pub fn is_made(scenario: &Scenario) -> bool {
+    let title = |lang| Some(PuzzleLabels::of(lang).made_title.to_owned());
+    scenario.title == Bilingual { en: title(Lang::En), zh: title(Lang::Zh) }
+}
+
+/// Returns the author's rules, or else those of the protocol.
+pub fn rules(lang: Lang, scenario: &Scenario) -> &str {
+    let own = || with_protocol!(scenario.settings.protocol, P => P::rule_in_short(lang));
+    bilingual(lang, &scenario.about).or_else(own).unwrap_or(PuzzleLabels::of(lang).plain_rules)
+}
+
+/// Names a server for the first hint of a puzzle without a solution: the one that hears most, and starts nothing.
+pub fn hint_without_solution(lang: Lang, run: &Session) -> String {
+    let outline = run.untouched().outline();
+    let Some(history) = outline.history() else { return String::new() };
+    let starts =
+        |node| history.commands().iter().any(|it| history.event(it.event).is_some_and(|it| it.node == Some(node)));
+    let heard = |node| history.messages().filter(|trace| trace.name.to == node).count();
+    let busiest = NodeId::all(run.scenario().settings.node_count).max_by_key(|node| (!starts(*node), heard(*node)));
+    busiest.map(|node| fill(PuzzleLabels::of(lang).look_at_messages, &[("node", &node)])).unwrap_or_default()
 }
 
 /// Returns the puzzle with a title and a task in both languages.
@@ -185,17 +249,17 @@ pub fn made_puzzle(draft: &PuzzleDraft, settings: &Settings) -> Scenario {
     draft.scenario(both(&|lang| PuzzleLabels::of(lang).made_title.to_owned()), both(&task))
 }
 
-/// Describes the puzzle that a run would make, or says why it makes none. Without edits, there is nothing to say.
-pub fn offer(lang: Lang, settings: &Settings, draft: &Result<PuzzleDraft, NoPuzzle>) -> Option<String> {
+/// Describes the puzzle that a run would make, or says why it makes none.
+pub fn offer(lang: Lang, settings: &Settings, draft: &Result<PuzzleDraft, NoPuzzle>) -> String {
     let words = PuzzleLabels::of(lang);
-    Some(match draft {
+    match draft {
         Ok(draft) => {
             let goal = within_sentence(&clause(lang, settings, &draft.goal));
             fill(words.as_puzzle_about, &[("count", &draft.budget.total()), ("goal", &goal)])
         }
-        Err(NoPuzzle::NoEdits) => return None,
+        Err(NoPuzzle::NoEdits) => words.no_edits.to_owned(),
         Err(NoPuzzle::NoOutcome) => words.no_outcome.to_owned(),
         Err(NoPuzzle::Luck) => words.only_luck.to_owned(),
         Err(NoPuzzle::TooLarge) => fill(words.too_large, &[("events", &MAX_PUZZLE_EVENTS), ("edits", &MAX_EDITS)]),
-    })
+    }
 }

@@ -111,7 +111,7 @@ rules! {
         OLD_TERM: "A server refuses any request from a term below its own." | "请求的任期低于服务器自己的任期，就会被拒绝。",
     }
     "log-repair" {
-        LOG_CHECK: "A follower rejects an append unless it has the entry before it, with the term that the append names."
+        LOG_CHECK: "A follower refuses an append unless it has the entry before it, with the term that the append names."
             | "跟随者必须有前一个条目，而且任期与请求注明的相同，否则就拒绝追加请求。",
         CONFLICT: "If an append that it accepts conflicts with an entry, a follower deletes that entry and all after it."
             | "跟随者接受的追加请求如果与某个条目冲突，它就删除这个条目及其后的所有条目。",

@@ -18,7 +18,7 @@ catalogue! {
         language_name: "English" | "简体中文",
         skip: "Skip to the stage" | "跳到集群图",
         stage: "Stage" | "集群图",
-        why: "Why: the last step and the selection" | "为什么：最近一步与所选对象",
+        why: "This step: the last step and the selection" | "这一步：最近一步与所选对象",
         diagram: "Flow" | "消息流",
         time: "Time" | "时间",
         jumps: "Parts of the page" | "页面各部分",
@@ -69,7 +69,7 @@ catalogue! {
         dismiss: "Dismiss" | "关闭提示",
 
         about_run: "About this run" | "关于此次运行",
-        open_in_playground: "Open in the playground" | "在 Playground 中打开",
+        open_in_playground: "Open in Just play" | "在“自由探索”中打开",
         opens_new_tab: "(opens a new tab)" | "（在新标签页打开）",
     }
 }

@@ -79,7 +79,7 @@ pub(crate) fn rewired(lang: Lang, command: &ExtendedCommand) -> Option<String> {
 pub(super) fn problem_in_chinese(problem: &ExtendedProblem) -> String {
     match problem {
         ExtendedProblem::Name(found) => format!(
-            "“{found}”不能用作机房名。请使用不超过 {MAX_SITE_NAME_CHARS} 个字母、汉字、数字或连字符，且不能是“leader”或节点的名字。"
+            "“{found}”不能用作机房名。请使用不超过 {MAX_SITE_NAME_CHARS} 个字母、汉字、数字或连字符，且不能是“leader”或服务器的名字。"
         ),
         ExtendedProblem::Unknown { found, known, .. } if known.is_empty() => {
             format!("没有机房“{found}”。请先用“site {found} n1 n2”这样的一行定义它。")

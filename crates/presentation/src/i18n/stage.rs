@@ -5,8 +5,8 @@ use super::fill::catalogue;
 catalogue! {
     /// Labels on the stage. Other parts of the page reuse the message names.
     pub struct StageWords {
-        stage: "Stage: the nodes and the messages between them" | "集群图：各节点及其间的消息",
-        nodes: "Nodes (up and down arrows)" | "节点（用上下方向键移动）",
+        stage: "Stage: the servers and the messages between them" | "集群图：各服务器及其间的消息",
+        nodes: "Servers (up and down arrows)" | "服务器（用上下方向键移动）",
         links: "Links (up and down arrows)" | "链路（用上下方向键移动）",
         messages: "Messages in flight (up and down arrows)" | "途中的消息（用上下方向键移动）",
         sample: "Showing {drawn} of {all} messages" | "显示 {all} 条消息中的 {drawn} 条",
@@ -65,7 +65,7 @@ catalogue! {
         link_whole: "working" | "畅通",
         link_cut_both: "cut both ways" | "双向都已切断",
         link_cut_one: "cut from {from} to {to}" | "{from} 到 {to} 方向已切断",
-        nodes_name: "{count} nodes: {nodes}" | "{count} 个节点：{nodes}",
+        nodes_name: "{count} servers: {nodes}" | "{count} 台服务器：{nodes}",
 
         quorum_promised: "{have} of {total} promised {ballot}" | "{have}/{total} 台承诺了 {ballot}",
         quorum_voted: "{have} of {total} chose “{value}” in {ballot}" | "{ballot}：{have}/{total} 票选定“{value}”",

@@ -79,7 +79,8 @@ fn setting(word: &str) -> Help {
         "allow" => ("Bounds a search or an exercise", "限定搜索或练习的范围"),
         "beside" => ("The comparison run, with another protocol or mistake", "使用另一协议或错误的对照运行"),
         "manual" => ("Only commands move the run", "只有命令才能推进运行"),
-        "hide" => ("Pictures leave out these messages or clients", "图中不画这些消息或客户端"),
+        "hide" => ("Pictures leave out these messages, links or clients", "图中不画这些消息、链路或客户端"),
+        "plain" => ("Pictures and explanations use plain words for these terms", "图和解释用平常的说法代替这些术语"),
         "captions" => ("Whether playback pauses at captions", "播放是否在解说处暂停"),
         "checked" => ("The result of a search", "一次搜索的结果"),
         "batch" => ("The most entries in one message", "一条消息最多携带的条目数"),
@@ -109,17 +110,17 @@ fn statement(word: &str) -> Help {
         "lose" => ("A message is lost whenever it is sent", "消息无论何时发出都会丢失"),
         "delay" => ("A message arrives later, whenever it is sent", "消息无论何时发出都会晚到"),
         "release" => ("A held message continues", "被扣留的消息继续前进"),
-        "fire" => ("The node’s next timer fires now", "节点的下一个定时器立即触发"),
-        "crash" => ("The node loses everything but its disk", "节点失去磁盘以外的一切"),
-        "restart" => ("A crashed node comes back", "宕机的节点恢复运行"),
-        "wipe" => ("The node restarts with a blank disk", "节点以空白磁盘重启"),
-        "pause" => ("The node freezes for this many ticks", "节点冻结这么多拍"),
+        "fire" => ("The server’s next timer fires now", "服务器的下一个定时器立即触发"),
+        "crash" => ("The server loses everything but its disk", "服务器失去磁盘以外的一切"),
+        "restart" => ("A crashed server comes back", "宕机的服务器恢复运行"),
+        "wipe" => ("The server restarts with a blank disk", "服务器以空白磁盘重启"),
+        "pause" => ("The server freezes for this many ticks", "服务器冻结这么多拍"),
         "cut" => ("Cuts a link, one way or both", "单向或双向切断链路"),
         "heal" => ("Restores one link, or all", "恢复一条或全部链路"),
         "partition" => ("Only links within a group work", "只有组内的链路可用"),
-        "isolate" => ("Cuts all links of a node", "切断节点的全部链路"),
+        "isolate" => ("Cuts all links of a server", "切断服务器的全部链路"),
         "break" => ("The connection breaks and loses its messages", "连接断开并丢失其中的消息"),
-        "notice" => ("The node notices a broken connection now", "节点立即察觉连接已断开"),
+        "notice" => ("The server notices a broken connection now", "服务器立即察觉连接已断开"),
         "set" => ("Changes the network or the disks from here on", "从此刻起改变网络或磁盘"),
         "run" => ("Lets time pass", "让时间流逝"),
         "ask" => ("Stops the run at a question or an exercise", "让运行停在一个问题或练习处"),
@@ -175,10 +176,10 @@ fn fact(word: &str) -> Help {
 
 fn argument(word: &str) -> Help {
     Some(match word {
-        "focus" => ("The other nodes fade while this caption shows", "显示这条解说时，其他节点变淡"),
+        "focus" => ("The other servers fade while this caption shows", "显示这条解说时，其他服务器变淡"),
         "why" => (
-            "Opens the chain of the last outcome, or of a node's last step",
-            "打开最近一个结果的因果链，或某个节点最近一步的因果链",
+            "Opens the chain of the last outcome, or of a server's last step",
+            "打开最近一个结果的因果链，或某台服务器最近一步的因果链",
         ),
         "settings" => ("The labels of `set` lines in the flow", "消息流中 `set` 行的标签"),
         "set-up" => ("The part of the flow before the first caption", "消息流中第一条解说之前的部分"),
@@ -195,13 +196,16 @@ fn argument(word: &str) -> Help {
         "pauses" => ("Pauses that the puzzle allows", "谜题允许的暂停次数"),
         "cuts" => ("Servers that the puzzle lets you isolate", "谜题允许隔离服务器的次数"),
         "for" => ("The length of a pause, in ticks", "暂停的拍数"),
-        "impossible" => ("The puzzle cannot be solved", "此谜题无解"),
+        "impossible" => ("The puzzle cannot be solved", "此谜题做不到"),
+        "promise" | "ballot" | "prepare" | "accept" | "commit" => {
+            ("A term that the reader does not know yet", "读者还不认识的术语")
+        }
         "server" => ("Stands for each server in turn", "依次代表每一台服务器"),
-        "none" => ("The exercise cannot be done", "此题无解"),
+        "none" => ("The exercise cannot be done", "这做不到"),
         "with" => ("The mistake that would make this answer right", "会使该答案成立的错误"),
         "value" => ("A value to pick on the stage", "可在图中点选的值"),
         "crashing" | "after" => {
-            ("Crashes the node after this many writes and sends", "节点在这么多次写入和发送之后宕机")
+            ("Crashes the server after this many writes and sends", "服务器在这么多次写入和发送之后宕机")
         }
         "leader" => ("The server that leads at that moment", "当时的领导者"),
         "lost" => ("The other end of the connection", "连接的另一端"),

@@ -5,10 +5,10 @@ use super::fill::{catalogue, fill};
 
 catalogue! {
     pub struct CodePaneWords {
-        heading: "Your node" | "你的节点",
-        field: "The JavaScript of your node" | "节点的 JavaScript 代码",
+        heading: "Your server" | "你的服务器",
+        field: "The JavaScript of your server" | "服务器的 JavaScript 代码",
         examples: "Examples" | "示例",
-        empty: "An empty node" | "空白节点",
+        empty: "An empty server" | "空白服务器",
         help: "Help" | "帮助",
         help_lead: "Every server runs this code. It may define these four functions:" | "每台服务器都运行这段代码。代码可以定义下面四个函数：",
         help_node: "They can do nothing but use `node`. Effects happen in order, and a crash can follow any save or send. A message to oneself arrives within the same step. A timeout lasts a few round trips." | "这些函数只能通过 `node` 行事。各个动作按顺序发生，任何一次保存或发送之后都可能崩溃。发给自己的消息在同一步之内送达。一个超时周期相当于几次消息往返。",
@@ -30,7 +30,7 @@ catalogue! {
             | "`console.assert(condition, text)` 可以添加你自己的检查。`structuredClone(node.disk)` 会生成可修改的副本。",
         types: "Types for your own editor (script.d.ts)" | "供你自己的编辑器使用的类型（script.d.ts）",
         manual: "The full contract and its limits" | "完整的约定与限制（英文）",
-        invitation: "Change a line, then press Test. It looks for a run that breaks your node." | "改一行代码，然后点“测试”，它会寻找让你的节点出错的运行。",
+        invitation: "Change a line, then press Test. It looks for a run that breaks your server." | "改一行代码，然后点“测试”，它会寻找让你的服务器出错的运行。",
         no_mistakes: "These servers run your own code, so the mistakes are yours to make. Change a line, and press Test." | "这些服务器运行的是你自己的代码，所以错误也由你来写。改一行代码，然后点“测试”。",
         syntax_error: "The code has a syntax error. The stage shows the last version without one." | "代码有语法错误。图中显示的是最近一份没有错误的版本。",
         scenario_error: "The scenario has an error. Open Scenario to correct it." | "场景有错误，请打开“场景”改正。",
@@ -81,8 +81,8 @@ catalogue! {
 
 catalogue! {
     pub struct LevelWords {
-        in_course: "The levels of the course" | "课程里的关卡",
-        level: "Level {number} of {count}" | "第 {number} 关，共 {count} 关",
+        in_course: "The code levels" | "关卡",
+        level: "Code level {number} of {count}" | "第 {number} 关，共 {count} 关",
         sample: "This is a sample run of your code. Test looks for one that goes wrong." | "这是你的代码的一次示例运行。“测试”会寻找出错的运行。",
         task: "Task" | "任务",
         hint: "Hint" | "提示",
@@ -91,7 +91,7 @@ catalogue! {
         hint_number: "Hint {number} of {count}" | "提示 {number}/{count}",
         more: "More" | "更多",
         restart: "Reset the code" | "重置代码",
-        next: "Next level" | "下一关",
+        next: "Next code level" | "下一关",
         rare: "Random runs can miss a mistake. See one that they seldom find" | "随机运行可能漏掉错误。看一个很难被发现的例子",
         show_code: "See the code" | "查看代码",
     }

@@ -47,7 +47,7 @@ fn check_step(session: &Session, step: &Step, name: &str) {
     let witness = Witness { session, step, event };
     assert!(witness.is_true(), "{name}: {step:?} is false at {:?}", witness.event);
     for lang in Lang::ALL {
-        let writer = ChainWriter { protocol: session.scenario().settings.protocol, lang };
+        let writer = ChainWriter::for_settings(&session.scenario().settings, lang);
         let heading = writer.heading(step);
         for text in [writer.sentence(step), heading.title, heading.question] {
             let is_data =
@@ -158,7 +158,7 @@ fn the_first_decision_that_differs_says_what_happened_before() {
     new.play_out();
     let [before, after] = [&old, &new].map(|run| Chains::new(run.history(), usize::MAX));
     let chain = after.turn(&before, &change).expect("a turn").chain;
-    let writer = ChainWriter { protocol: old.scenario().settings.protocol, lang: Lang::En };
+    let writer = ChainWriter::for_settings(&old.scenario().settings, Lang::En);
     let pairs =
         chain.links.iter().filter_map(|it| Some([writer.sentence(&it.step), writer.verdict(it.before.as_ref()?)]));
     assert_eq!(
@@ -170,7 +170,7 @@ fn the_first_decision_that_differs_says_what_happened_before() {
 fn last_chain(text: &str) -> Vec<String> {
     let session = played(&format!("paxos 1\n{text}"));
     let chains = Chains::new(session.history(), usize::MAX);
-    let writer = ChainWriter { protocol: session.scenario().settings.protocol, lang: Lang::En };
+    let writer = ChainWriter::for_settings(&session.scenario().settings, Lang::En);
     let chain = chains.chain(chains.outcomes().last().expect("an outcome"));
     chain.links.iter().map(|link| writer.sentence(&link.step)).collect()
 }
@@ -235,7 +235,7 @@ fn an_author_can_name_the_outcome() {
         session.seek(Moment::after_tick(400));
         let subject = session.caption_subject(&session.view()).expect(words);
         let step = Chains::new(session.history(), subject.position).step_of(&subject);
-        let writer = ChainWriter { protocol: ProtocolName::Raft, lang: Lang::En };
+        let writer = ChainWriter::new(ProtocolName::Raft, Lang::En);
         assert_eq!(step.map(|step| writer.heading(&step).title).as_deref(), title, "{words}");
         assert_eq!(session.unexplained_captions().is_empty(), title.is_some(), "{words}");
     }

@@ -17,7 +17,7 @@ use std::path::Path;
 const MAX_CHAINS_OF_A_RUN: usize = 12;
 
 pub fn told(session: &Session, chain: &Chain) -> String {
-    let writer = ChainWriter { protocol: session.scenario().settings.protocol, lang: Lang::En };
+    let writer = ChainWriter::for_settings(&session.scenario().settings, Lang::En);
     let mut text = writer.heading(&chain.outcome).question + "\n";
     for link in &chain.links {
         text += &format!("  {}\n", writer.sentence(&link.step));

@@ -50,6 +50,13 @@ pub struct Answer {
     pub mistake: Option<Variant>,
 }
 
+/// A reason that a player can give for *It can't be done*.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Obstacle {
+    pub text: Bilingual,
+    pub is_right: bool,
+}
+
 /// What the learner selects: a text, a thing on the stage, or both.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct AnswerLabel {
@@ -126,6 +133,7 @@ impl Scenario {
                     (!was_compared).then_some(Statement::Caption(text))
                 }
                 Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) | Statement::Because(_) => None,
+                Statement::Obstacle(_) => None,
                 Statement::Expect(expectation) if expectation.is_beside() => None,
                 Statement::Expect(_) if self.is_puzzle() => None,
                 what => Some(what),
@@ -273,6 +281,7 @@ pub(super) fn check_order(scenario: &Scenario) -> Result<(), ScenarioError> {
 
 fn check_section(lines: &[ScriptLine], has_question: &mut bool) -> Result<(), (usize, AskProblem)> {
     let (mut asks, mut is_exercise) = (0, false);
+    let mut obstacles = 0;
     // A branch may fork between an answer and its reason.
     let mut may_explain = *has_question;
     for (index, item) in lines.iter().enumerate() {
@@ -281,6 +290,10 @@ fn check_section(lines: &[ScriptLine], has_question: &mut bool) -> Result<(), (u
         may_explain |= matches!(item.what, Statement::Answer(_)) || item.what.budget().is_some();
         match item.what {
             Statement::Because(_) if !follows_answer => return Err((index, AskProblem::NoAnswer)),
+            Statement::Obstacle(_) if obstacles == MAX_ANSWERS => return Err((index, AskProblem::TooManyAnswers)),
+            Statement::Obstacle(_) if lines[..index].iter().any(|line| line.what.budget().is_some()) => obstacles += 1,
+            Statement::Obstacle(_) if *has_question => return Err((index, AskProblem::NoExpectation)),
+            Statement::Obstacle(_) => return Err((index, AskProblem::NoQuestion)),
             Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) if is_exercise => {
                 return Err((index, AskProblem::AfterExercise));
             }

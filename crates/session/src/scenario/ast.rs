@@ -1,6 +1,6 @@
 //! The syntax tree of a scenario, produced by [`parse`](super::parse) and written by [`format`](super::format).
 
-use super::ask::{Answer, AnswerLabel, Ask};
+use super::ask::{Answer, AnswerLabel, Ask, Obstacle};
 use super::caption::Caption;
 use super::checked::Checked;
 use super::expectation::Expectation;
@@ -177,6 +177,8 @@ pub enum Statement {
     Pick(AnswerLabel),
     /// `because "…"`: why the answer above is wrong, for the learner who picks it.
     Because(Bilingual),
+    /// `answer "…" right` or `answer "…" wrong`: a reason why the puzzle above might be impossible.
+    Obstacle(Obstacle),
     /// `prompt "…"`: a caption that invites the learner to give the body's next command.
     Prompt(Caption),
 }

@@ -3,7 +3,7 @@
 use super::cursor::{ColumnError, ParseResult, TokenCursor};
 use super::error::{ExpectedInput, Problem, Quantity};
 use super::limits::MAX_EDITS;
-use super::{Ask, AskKind, Bilingual, Scenario, Statement};
+use super::{Ask, AskKind, Bilingual, Obstacle, Scenario, Statement};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{Command, MAX_SPAN_TICKS, Mishap};
 use std::fmt;
@@ -192,6 +192,11 @@ impl Scenario {
     /// Whether the scenario is an exercise whose moves are edits of the flow.
     pub fn is_puzzle(&self) -> bool {
         self.body.iter().any(|line| line.what.budget().is_some())
+    }
+
+    /// Returns the reasons among which a player chooses after *It can't be done*.
+    pub fn obstacles(&self) -> impl Iterator<Item = &Obstacle> {
+        self.body.iter().filter_map(|line| if let Statement::Obstacle(it) = &line.what { Some(it) } else { None })
     }
 
     /// Returns the text that a puzzle shows once it is solved.

@@ -60,7 +60,9 @@ pub enum ExpectedInput {
 /// Returns the keywords of the shared settings, then those that protocols declare for themselves.
 pub(super) fn setting_words() -> impl Iterator<Item = &'static str> {
     let shared = SETTING_WORDS.into_iter().chain(super::sites::SITE_WORDS).chain(super::timing::TIMING_WORDS);
-    shared.chain([super::code::TASK, super::hidden::HIDE]).chain(super::options::all().map(|option| option.word))
+    shared
+        .chain([super::code::TASK, super::hidden::HIDE, super::plain::PLAIN])
+        .chain(super::options::all().map(|option| option.word))
 }
 
 /// Shared settings, in canonical order. The array's length is part of its public type, so no setting can be added.

@@ -69,6 +69,9 @@ pub fn format_what(what: &Statement) -> String {
             format!("{} {}{with}", format_answer(&answer.label), format_expectation(&answer.expectation))
         }
         Statement::Pick(label) => format_answer(label),
+        Statement::Obstacle(it) => {
+            format!("answer {} {}", bilingual(&it.text), if it.is_right { "right" } else { "wrong" })
+        }
         Statement::Comment(comment) => {
             let mut text = String::new();
             push_comment(&mut text, comment);
@@ -287,7 +290,7 @@ fn push_settings(text: &mut String, settings: &Settings) {
     if settings.captions_pass {
         push_line(text, "captions pass");
     }
-    settings.hide_line().into_iter().for_each(|line| push_line(text, &line));
+    settings.hide_line().into_iter().chain(settings.plain_line()).for_each(|line| push_line(text, &line));
 }
 
 /// Writes a setting unless it has its default value.

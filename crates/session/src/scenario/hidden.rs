@@ -1,7 +1,7 @@
 //! The setting `hide`, which keeps what a text is not about out of its pictures. The run itself stays the same.
 
 use super::cursor::{ColumnError, ParseResult, SourceWord, TokenCursor};
-use super::{ExpectedInput, ScenarioError, ScenarioProtocol, Settings};
+use super::{ExpectedInput, PlainTerms, ScenarioError, ScenarioProtocol, Settings};
 use paxos_engine::node::{InternedText, Kind, NodeId};
 use paxos_engine::sim::{Command, MessageName};
 use paxos_engine::specs::ProtocolName;
@@ -14,19 +14,24 @@ const OLD_FAULTS: &str = "old-faults";
 const QUORUMS: &str = "quorums";
 const SETTINGS: &str = "settings";
 const SET_UP: &str = "set-up";
+const BOTH_WAYS: &str = "--";
 const GROUPS: [&str; 6] = [HEARTBEATS, CLIENTS, OLD_FAULTS, QUORUMS, SETTINGS, SET_UP];
 
-/// The words of a `hide` line.
+/// What a scenario keeps out of its pictures.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Hidden(&'static str);
+pub struct Hidden {
+    /// The words of the `hide` line.
+    words: &'static str,
+    pub terms: PlainTerms,
+}
 
 impl Hidden {
     pub fn is_empty(self) -> bool {
-        self.0.is_empty()
+        self.words.is_empty()
     }
 
     fn has(self, word: &str) -> bool {
-        self.0.split_whitespace().any(|own| own == word)
+        self.words.split_whitespace().any(|own| own == word)
     }
 
     pub fn has_node(self, node: NodeId) -> bool {
@@ -37,13 +42,22 @@ impl Hidden {
         !self.is_empty()
             && (self.has(label.custom_type().unwrap_or(label.kind.word()))
                 || label.kind.is_keep_alive() && self.has(HEARTBEATS)
+                || self.has_link(*from, *to)
                 || self.has_node(*from)
                 || self.has_node(*to))
     }
 
+    pub fn has_kind(self, kind: Kind) -> bool {
+        self.has(kind.word())
+    }
+
+    fn has_link(self, one: NodeId, other: NodeId) -> bool {
+        self.words.contains(BOTH_WAYS) && self.has(&link_word(one, other))
+    }
+
     /// Returns the words that hide messages.
     pub(crate) fn of_messages(self) -> Vec<&'static str> {
-        self.0.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS, SETTINGS, SET_UP].contains(word)).collect()
+        self.words.split_whitespace().filter(|word| ![OLD_FAULTS, QUORUMS, SETTINGS, SET_UP].contains(word)).collect()
     }
 
     /// Whether a learner could not find on the stage what the command acts on.
@@ -68,9 +82,12 @@ impl Hidden {
         self.has(OLD_FAULTS)
     }
 
-    /// Whether the flow leaves out this `set` line.
+    /// Whether the flow leaves out this command, which sets a fault's rate or cuts a hidden link.
     pub fn has_setting(self, command: &Command) -> bool {
-        use Command::{SetDisk, SetDuplication, SetLatency, SetLinkLoss, SetLoss};
+        use Command::{Cut, Heal, SetDisk, SetDuplication, SetLatency, SetLinkLoss, SetLoss};
+        if let Cut(link) | Heal(link) = command {
+            return self.has_link(link.from, link.to);
+        }
         matches!(command, SetLatency { .. } | SetDisk { .. } | SetLoss(_) | SetLinkLoss(..) | SetDuplication(_))
             && self.has(SETTINGS)
     }
@@ -88,7 +105,16 @@ impl Hidden {
 impl Settings {
     #[doc(hidden)]
     pub fn hidden(&self) -> Hidden {
-        Hidden(self.extra().hidden.map_or("", InternedText::as_str))
+        Hidden { words: self.extra().hidden.map_or("", InternedText::as_str), terms: self.plain_terms() }
+    }
+
+    /// Returns the settings without the lines `hide` and `plain`, which change no run.
+    #[doc(hidden)]
+    pub fn without_wording(&self) -> Self {
+        let mut bare = self.clone();
+        bare.extra_mut().hidden = None;
+        bare.set_plain_terms(PlainTerms::default());
+        bare
     }
 
     pub(super) fn hide_line(&self) -> Option<String> {
@@ -109,7 +135,13 @@ impl HideLine {
         let mut words = Vec::new();
         while words.is_empty() || !rest.is_at_end() {
             let column = rest.column();
-            words.push((rest.custom_name(expected(protocol))?, column));
+            let mut word = rest.custom_name(expected(protocol))?;
+            if rest.clone().arrow(&[ExpectedInput::Connection]).is_ok() {
+                rest.arrow(&[ExpectedInput::Connection])?;
+                let other = rest.custom_name(&[ExpectedInput::Node])?;
+                word = InternedText::new(&format!("{word}{BOTH_WAYS}{other}")).unwrap_or(word);
+            }
+            words.push((word, column));
         }
         Ok(Self { line, words })
     }
@@ -123,10 +155,18 @@ impl HideLine {
     }
 }
 
+fn link_word(one: NodeId, other: NodeId) -> String {
+    format!("{}{BOTH_WAYS}{}", one.min(other), one.max(other))
+}
+
 /// Returns a word in its canonical spelling.
 fn checked(typed: &str, column: u32, settings: &Settings) -> ParseResult<String> {
     let (lower, protocol) = (typed.to_ascii_lowercase(), settings.protocol);
     let word = SourceWord { text: &lower, column };
+    let ends = lower.split_once(BOTH_WAYS).map(|(one, other)| [one, other].map(|text| SourceWord { text, column }));
+    if let Some([one, other]) = ends.filter(|[one, _]| one.named_node(&[]).is_ok()) {
+        return Ok(link_word(one.node(settings.roster())?, other.node(settings.roster())?));
+    }
     let other = settings.comparison_settings().map(|other| other.protocol);
     let kind = [protocol].into_iter().chain(other).find_map(|protocol| Kind::from_word(protocol, &lower));
     match kind {
@@ -152,6 +192,7 @@ mod tests {
         for (header, words, canonical) in [
             ("protocol zab\nclients 2", "PING C02 old-faults", "ping c2 old-faults"),
             ("protocol raft\nbeside zab", "ping heartbeat", "ping heartbeat"),
+            ("nodes 3", "N3 -- n1 chosen", "n1--n3 chosen"),
             ("protocol script", "Gossip clients", "Gossip clients"),
         ] {
             let scenario = parse(&format!("paxos 1\nhide {words}\n{header}")).expect("a scenario");
@@ -163,7 +204,8 @@ mod tests {
 
     #[test]
     fn a_wrong_word_is_an_error_at_its_place() {
-        for (words, column, part) in [("ping pnig", 11, "“ping”"), ("c2", 6, "c2"), ("n1", 6, "n1"), ("", 5, "clients")]
+        for (words, column, part) in
+            [("ping pnig", 11, "“ping”"), ("c2", 6, "c2"), ("n1", 6, "n1"), ("n1--n9", 6, "n9"), ("", 5, "clients")]
         {
             let error = parse(format!("paxos 1\nprotocol zab\nhide {words}").trim_end()).expect_err(words);
             assert_eq!((error.line, error.column), (3, column), "{error}");

@@ -12,7 +12,7 @@ pub struct PathStep {
 }
 
 pub const PATH: [PathStep; 14] = [
-    PathStep { name: "first-run", question: ["How do three nodes agree?", "三个节点怎样达成一致？"] },
+    PathStep { name: "first-run", question: ["How do three servers agree?", "三台服务器怎样达成一致？"] },
     PathStep {
         name: "no-quorum", question: ["Why not let one server decide?", "为什么不让一台服务器决定？"]
     },
@@ -21,7 +21,7 @@ pub const PATH: [PathStep; 14] = [
         name: "value-adoption", question: ["Why propose what somebody else wants?", "为什么要提出别人的值？"]
     },
     PathStep { name: "duel", question: ["Can it go on for ever?", "会不会永无结果？"] },
-    PathStep { name: "recovery", question: ["What if nodes crash?", "节点崩溃了怎么办？"] },
+    PathStep { name: "recovery", question: ["What if servers crash?", "服务器崩溃了怎么办？"] },
     PathStep {
         name: "log-steady",
         question: ["How do many commands follow from one decision?", "怎样从一个决议得到许多命令？"],

@@ -11,6 +11,7 @@ use super::expected::setting_words;
 use super::hidden::{HIDE, HideLine};
 use super::limits::{MAX_ABOUT_CHARS, MAX_CHECKED, MAX_LOAD, MAX_SNAPSHOT_EVERY, MAX_TITLE_CHARS};
 use super::options::{self, OptionLine};
+use super::plain::{PLAIN, PlainTerms};
 use super::sites::{SITE_WORDS, SiteLines};
 use super::timing::{self, TIMING_WORDS};
 use super::{Election, Learning};
@@ -73,6 +74,7 @@ pub(super) struct ScenarioHeader {
     options: Vec<OptionLine>,
     sites: SiteLines,
     hide: HideLine,
+    plain_terms: PlainTerms,
     timing: Timing,
     task: Option<CodeTask>,
     allow: Option<SearchBudget>,
@@ -143,6 +145,7 @@ impl ScenarioHeader {
             }
             TASK => self.task = Some(read_task(rest)?),
             HIDE => self.hide = HideLine::read(line, rest, self.protocol)?,
+            PLAIN => self.plain_terms = PlainTerms::read(rest)?,
             "manual" => self.manual = true,
             "signed" => self.signed = true,
             "captions" => self.captions_pass = rest.choice(CAPTIONS, captions_pass)?,
@@ -303,6 +306,7 @@ impl ScenarioHeader {
         settings.observer_count = self.observers(settings.node_count)?;
         settings.set_sites(&self.sites.checked(settings.roster())?);
         self.hide.add_to(&mut settings)?;
+        settings.set_plain_terms(self.plain_terms);
         Ok(settings)
     }
 

@@ -40,7 +40,8 @@ fn debug(names: &[&str]) -> Result<()> {
     names.iter().try_for_each(|name| plan.program(name).map(drop))?;
     plan.hurry_workers()?;
     plan.programs.retain(|program| names.is_empty() || names.contains(&program.name.as_str()));
-    site::build(&plan, &plan.programs, &Toolchain::install(false)?, &plan.dist)
+    site::build(&plan, &plan.programs, &Toolchain::install(false)?, &plan.dist)?;
+    site::pages::write_front(&plan.dist)
 }
 
 /// Builds the command line as `cargo install` does, and returns the program.

@@ -7,6 +7,7 @@ pub mod bindgen;
 pub mod compile;
 mod content_type;
 pub mod editor;
+mod header;
 mod offline;
 mod pack;
 pub mod pages;

@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The files and folders that the program reads.
-const TEXTS: [&str; 6] = ["README.md", "README.zh.md", "docs", "npm/README.md", "www/articles", "www/page/icon.svg"];
+const TEXTS: [&str; 7] =
+    ["www/header", "README.md", "README.zh.md", "docs", "npm/README.md", "www/articles", "www/page/icon.svg"];
 
 /// Returns the address at which the site will be published, with a final slash, if `SITE_URL` gives one.
 pub fn address() -> Result<Option<String>> {
@@ -34,7 +35,14 @@ pub fn compile(shares_tests: bool) -> Result<()> {
 
 pub fn write(site: &Path, shares_tests: bool) -> Result<()> {
     compile(shares_tests)?;
-    step("writing the plain pages", || Command::new(program()).arg(site).args(address()?).run())
+    step("writing the plain pages", || Command::new(program()).arg(site).args(address()?).run())?;
+    super::header::add_to_pages(site)
+}
+
+/// Draws only the first puzzle into the front page.
+pub fn write_front(site: &Path) -> Result<()> {
+    compile(false)?;
+    Command::new(program()).arg("--front").arg(site).run()
 }
 
 /// Like [`write`], but copies the pages of the last call if neither the program nor its texts have changed since.
@@ -44,7 +52,8 @@ pub fn write_or_reuse(site: &Path) -> Result<()> {
     let stamp_file = files::with_suffix(&kept, ".stamp");
     let stamp = stamp_of_sources()?;
     if kept.is_dir() && files::read_text(&stamp_file).is_ok_and(|old| old == stamp) {
-        return files::copy(&kept, site);
+        files::copy(&kept, site)?;
+        return write_front(site);
     }
     let before: BTreeSet<_> = files::walk(site).into_iter().collect();
     write(site, false)?;

@@ -3,7 +3,7 @@
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
 use super::texts::Texts;
-use super::{editor, offline, pack, pages, runtime, www};
+use super::{editor, header, offline, pack, pages, runtime, www};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::part::Part;
@@ -19,7 +19,8 @@ pub const FEATURES: [&str; 6] =
     ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
 /// The files in `www/` that a first visit waits for, besides the style sheets of the parts.
-const MINIFIED: &str = "../app.js frame.css boot.css boot.js frame.js loader.js rest.css shell.js style.css";
+const MINIFIED: &str =
+    "../app.js frame.css boot.css boot.js frame.js front.js header.css header.js loader.js rest.css shell.js style.css";
 
 /// The modules that only `embed.js`, `blocks.js`, `unpack.js` and `unpacking.js` import.
 const BUNDLED_MODULES: &str =
@@ -144,6 +145,7 @@ fn bundle(folder: &Path) -> Result<String> {
     BUNDLED_MODULES.split(' ').try_for_each(|module| std::fs::remove_file(www.join(format!("{module}.js"))))?;
     inline_imports(&www)?;
     let address = pages::address()?.unwrap_or_default();
+    header::add_to_pages(folder)?;
     let pages = files::find(folder, "html");
     let texts = Texts::read(Path::new("."))?;
     pages.iter().try_for_each(|page| files::edit(page, |text| texts.fill(&text.replace("__SITE__", &address))))?;

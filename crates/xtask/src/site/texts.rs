@@ -9,7 +9,7 @@ use std::path::Path;
 use syn::parse::{Parse, ParseStream, Parser};
 use syn::{Ident, LitStr, Token, braced, token};
 
-const CATALOGUES: [(&str, &str); 2] = [("i18n/html.rs", "HtmlWords"), ("i18n/course.rs", "WelcomeWords")];
+const CATALOGUES: [(&str, &str); 2] = [("i18n/html.rs", "HtmlWords"), ("i18n/course.rs", "PlaceWords")];
 
 /// `key: "English" | "中文"`, as the macro `catalogue!` reads it.
 struct Entry {
@@ -92,7 +92,10 @@ mod tests {
         let texts = Texts::read(&project).unwrap();
         for file in ["index.html", "www/embed.html"] {
             let page = texts.fill(&files::read_text(project.join(file)).unwrap()).unwrap();
-            assert!(page.contains(r#"<span class="in-en">Retry</span><span class="in-zh">重试</span>"#), "{file}");
+            assert!(
+                page.contains(r#"<span class="in-en">Try again</span><span class="in-zh">再试一次</span>"#),
+                "{file}"
+            );
         }
         assert!(texts.fill("{{misspelled}}").is_err());
     }

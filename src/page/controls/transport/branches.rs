@@ -26,7 +26,7 @@ pub fn branches(props: &TransportProps) -> Html {
     }
 }
 
-pub(super) fn panel(props: &TransportProps) -> Html {
+pub fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);
     html! {
             <ul class="branch-list">

@@ -10,7 +10,7 @@ use yew::{Callback, Html, html};
 /// The highest latency on the sliders. The number fields accept more.
 const SLIDER_TICKS: u32 = 100;
 
-pub(super) fn panel(props: &TransportProps) -> Html {
+pub fn panel(props: &TransportProps) -> Html {
     let panels = PanelWords::of(props.lang);
     let view = &props.shown.view;
     let network = &view.network;

@@ -10,18 +10,22 @@ mod scrubber;
 mod slider;
 mod track;
 
+pub use branches::panel as branch_list;
 pub use compact::compact_transport;
+pub use faults::panel as fault_sliders;
+pub use moment::time_buttons;
 pub use readout::Readout;
 
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
-use crate::page::state::{DisplayedRun, NORMAL_SPEED, PageState, SPEEDS};
+use crate::page::state::{DisplayedRun, NORMAL_SPEED, PageState, PlaybackAction, SPEEDS};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use branches::branches;
 use paxos_engine::sim::Moment;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::panels::PanelWords;
 use paxos_presentation::i18n::shell::{ShellLabels, speed_text};
 use paxos_session::views::scale::TimeScale;
 use scrubber::Scrubber;
@@ -39,6 +43,8 @@ pub struct TransportProps {
     /// The course has only the playback controls, and the Branches menu once there is an earlier attempt to return to.
     in_course: bool,
     has_lab: bool,
+    /// Present if the user can choose whether playback pauses at captions.
+    pauses_at_captions: Option<bool>,
     end: Option<Moment>,
     axis: Option<Shared<TimeScale>>,
     hides_rest: bool,
@@ -55,6 +61,7 @@ impl TransportProps {
             lang,
             in_course: page.screen.in_course().is_some(),
             has_lab: page.offer().has_lab,
+            pauses_at_captions: page.offer().has_step_button.then_some(page.pause_at_captions),
             end: page.stretch.end,
             axis: page.workbench.axis.clone(),
             hides_rest: page.workbench.greeting.is_some(),
@@ -62,7 +69,8 @@ impl TransportProps {
     }
 }
 
-pub fn transport(props: &TransportProps) -> Html {
+/// `step_button` takes the place of the time's menu.
+pub fn transport(props: &TransportProps, step_button: Option<Html>) -> Html {
     let words = ShellLabels::of(props.lang);
     html! {
         <section class="transport" aria-label={words.time}>
@@ -73,27 +81,13 @@ pub fn transport(props: &TransportProps) -> Html {
             </div>
             {scrubber(props)}
             <div class="transport-more">
-                {moment::moment(props)}
+                {moment::moment(props, step_button)}
                 {speed(props)}
                 if props.in_course && props.shown.view.branches.len() > 1 {
                     {branches(props)}
                 }
             </div>
         </section>
-    }
-}
-
-/// Renders the branches and the network's faults as sections of a menu.
-pub fn run_sections(props: &TransportProps) -> Html {
-    let (words, view) = (ShellLabels::of(props.lang), &props.shown.view);
-    let number = (view.branches.len() > 1).then(|| format!(" {}/{}", view.branch + 1, view.branches.len()));
-    html! {
-        <>
-            <details><summary>{words.branches}{number}</summary>{branches::panel(props)}</details>
-            if props.has_lab {
-                <details><summary>{words.faults}</summary>{faults::panel(props)}</details>
-            }
-        </>
     }
 }
 
@@ -141,8 +135,13 @@ fn speed_slider(props: &TransportProps) -> (Html, String) {
 
 fn speed(props: &TransportProps) -> Html {
     let (words, (slider, text)) = (ShellLabels::of(props.lang), speed_slider(props));
+    let controller = props.controller.clone();
+    let pauses = props.pauses_at_captions.map(|checked| {
+        let onchange = move |_| controller.dispatch(PlaybackAction::PauseAtCaptions(!checked));
+        html! { <label class="check"><input type="checkbox" {checked} {onchange} />{PanelWords::of(props.lang).pause_at_captions}</label> }
+    });
     html! {
         <Menu id="speed" name={format!("{} {text}", words.speed)} face={html! { {text} }} upwards=true class="quiet speed-button"
-            panel={MenuPanel::new(move || html! { <label class="speed-sheet"><span>{words.speed}</span>{slider.clone()}</label> })} />
+            panel={MenuPanel::new(move || html! { <><label class="speed-sheet"><span>{words.speed}</span>{slider.clone()}</label>{pauses.clone()}</> })} />
     }
 }

@@ -9,18 +9,25 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use paxos_presentation::i18n::gestures::{GestureWords, MomentLabels};
 use paxos_presentation::i18n::shell::ShellLabels;
-use yew::{Html, html};
+use yew::{Html, classes, html};
 
 /// Renders the time. The menu's button lies over the time instead of around it, so screen readers still read the time.
-pub fn moment(props: &TransportProps) -> Html {
+pub fn moment(props: &TransportProps, step_button: Option<Html>) -> Html {
     let (inside, lang) = (props.clone(), props.lang);
     html! {
-        <div class="readout">
+        <div class={classes!("readout", step_button.as_ref().map(|_| "has-step"))}>
             <Readout clock={props.controller.clock()} shown={props.shown.clone()} playing={props.playing} {lang} />
-            <Menu id="moment" name={MomentLabels::of(lang).menu} face={icon(Icon::Down)} upwards=true
-                panel={MenuPanel::new(move || panel(&inside))} />
+            {step_button.unwrap_or_else(|| html! {
+                <Menu id="moment" name={MomentLabels::of(lang).menu} face={icon(Icon::Down)} upwards=true
+                    panel={MenuPanel::new(move || panel(&inside))} />
+            })}
         </div>
     }
+}
+
+/// Renders the items of the time's menu for the panel *This step*.
+pub fn time_buttons(props: &TransportProps) -> Html {
+    html! { <div class="time-buttons">{panel(props)}</div> }
 }
 
 fn panel(props: &TransportProps) -> Html {

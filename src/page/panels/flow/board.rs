@@ -1,5 +1,6 @@
 //! What the flow offers in a puzzle, whose budget limits the edits.
 
+use super::FlowRun;
 use super::hand::drop_or_restore;
 use paxos_engine::node::NodeId;
 use paxos_presentation::drawing::flow::{Layout, Target};
@@ -11,12 +12,16 @@ use std::rc::Rc;
 pub(crate) struct Board {
     /// The number of events that the picture leaves out at the start.
     pub start: usize,
+    /// The run without edits, whose scale the picture keeps.
+    pub untouched: FlowRun,
     pub left: EditBudget,
     pub own_lines: Rc<[usize]>,
     /// The messages that a hint marks.
     pub marked: Rc<[u32]>,
     /// The node and the tick that a hint marks.
     pub marked_place: Option<(NodeId, u64)>,
+    /// The line of the edit that is playing forward.
+    pub sweep: Option<usize>,
 }
 
 /// Returns the edits of a message that a click or a button can make. A delay is as long as the budget allows.

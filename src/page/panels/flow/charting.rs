@@ -11,6 +11,7 @@ use paxos_session::why::Chain;
 use paxos_session::{SLICE_EVENTS, Slice, part};
 use std::cell::{Cell, OnceCell};
 use std::ops::Range;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// A run that grows while it plays is laid out again at this interval, unless it is short.
@@ -136,9 +137,13 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &Unfo
     let saving = Saving::of(props, drawn.chart(), unfolded);
     let about_tree = props.chain().filter(|_| props.view.protocol.keeps_tree()).cloned();
     let asked = asked_chain(props).filter(|_| zoom == 1.0);
+    let untouched = use_untouched_layout(props, viewport, zoom);
     let inputs = (drawn.clone(), viewport.size, zoom, saving, about_tree, asked);
     let layout = use_memo(inputs, |(drawn, (width, height), zoom, saving, about_tree, asked)| {
         let mut chart = drawn.chart().clone();
+        if let Some(untouched) = &*untouched {
+            return part::puzzles(|| untouched.replayed(chart));
+        }
         if let Some(chain) = about_tree {
             part::panels(|| chart.show_znodes_of(chain));
         }
@@ -148,6 +153,21 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, unfolded: &Unfo
         if usual.holds_chain(chain) { usual } else { Layout::around_chain(chart, frame, chain) }
     });
     Charted { layout: Shared::from(layout), options: drawn.options.clone(), is_stale: drawn.history != job.history }
+}
+
+/// Lays out a puzzle without its edits.
+#[hook]
+fn use_untouched_layout(props: &FlowProps, viewport: &Viewport, zoom: f64) -> Rc<Option<Layout>> {
+    let run = props.board.as_ref().map(|board| board.untouched.clone());
+    use_memo((run, viewport.size, zoom, props.lang), |(run, (width, height), zoom, lang)| {
+        let run = run.as_ref()?;
+        let mut options = ChartOptions::new(&props.view, run.first_event..run.event_count, *lang);
+        options.end_tick = run.end_tick;
+        options.own_lines = Some(Rc::default());
+        let chart = run.history.read(|history| Some(Chart::new(history, &options)))?;
+        let frame = Frame::new(*width, *height, &chart).stretched(*zoom);
+        Some(Layout::new(chart, frame))
+    })
 }
 
 /// Returns the chain that the user has asked of a log. The picture must not move under an edit, or in a puzzle.

@@ -1,6 +1,5 @@
 //! Finds the messages whose loss changes the outcome. Each takes a replay, so they are tried between frames.
 
-use super::Request;
 use super::hand::drop_or_restore;
 use crate::page::state::model::Shared;
 use crate::page::widgets::slices::use_slices;
@@ -59,11 +58,11 @@ impl Deciders {
         Rc::clone(&self.marked)
     }
 
-    pub fn switch(&self, lang: Lang, on_request: &Callback<Request>) -> Html {
+    /// Says how far the search has come, or what its marks mean.
+    pub fn legend(&self, lang: Lang) -> Html {
         let words = FlowLabels::of(lang);
-        let checked = self.search.is_some();
         let text = match self.search.as_ref().map(|search| search.borrow()) {
-            None => html! { <span>{words.find_deciders}</span> },
+            None => return Html::default(),
             Some(search) if !search.is_over() => {
                 html! { <span>{fill(words.trying, &[("tried", &search.tried()), ("all", &search.edit_count())])}</span> }
             }
@@ -78,10 +77,6 @@ impl Deciders {
                 }
             }
         };
-        html! {
-            <label class="flow-deciders">
-                <input type="checkbox" role="switch" {checked} aria-label={words.find_deciders} onchange={on_request.reform(move |_| Request::MarkDeciders(!checked))} />{text}
-            </label>
-        }
+        html! { <p class="flow-deciders">{text}</p> }
     }
 }

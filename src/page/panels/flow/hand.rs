@@ -59,6 +59,10 @@ impl Abilities {
         edits.pop().filter(|_| self.edits && edits.is_empty())
     }
 
+    fn only_drops(self) -> bool {
+        self.tool == Tool::Drop || self.left.is_some_and(|left| left.kinds().all(|kind| kind == EditKind::Drop))
+    }
+
     pub fn may_drag(self, layout: &Layout, target: Target) -> bool {
         self.edits && self.left.is_none_or(|left| board::may_drag(layout, target, &left))
     }
@@ -352,8 +356,8 @@ impl Hand {
             {
                 vec![cut]
             }
-            // A finger covers what it touches, so it sees the preview first, unless Drop is armed.
-            _ if edit.is_some() && (!press.is_touch || can.tool == Tool::Drop) => {
+            // A finger covers what it touches, so it sees the preview first, unless a drop is all that it can mean.
+            _ if edit.is_some() && (!press.is_touch || can.only_drops()) => {
                 let mut outputs = self.let_go();
                 outputs.extend(self.make(edit, layout));
                 outputs

@@ -1,6 +1,6 @@
-//! The menu in the flow's corner, which zooms and saves the picture.
+//! The menu in the flow's corner, which finds the deciding messages, zooms, and saves the picture.
 
-use super::FlowProps;
+use super::{FlowProps, Request};
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
@@ -13,7 +13,9 @@ use yew::prelude::*;
 pub(super) const ZOOMS: [f64; 6] = [1.0, 1.6, 2.5, 4.0, 8.0, 16.0];
 
 /// `zoom` is an index into [`ZOOMS`].
-pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>) -> Html {
+pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>, has_deciders: bool) -> Html {
+    let is_marked = props.marks_deciders;
+    let toggle = props.on_request.reform(move |_| Request::MarkDeciders(!is_marked));
     let history = props.run.history.clone();
     let view = props.view.clone();
     let lang = props.lang;
@@ -37,6 +39,11 @@ pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>) -> Html {
         };
         html! {
             <>
+                if has_deciders {
+                    <button type="button" class="menu-item" data-closes="" aria-pressed={is_marked.to_string()} onclick={toggle.clone()}>
+                        {FlowLabels::of(lang).find_deciders}
+                    </button>
+                }
                 {zoom_to(words.zoom_in, Some(*zoom + 1))}
                 {zoom_to(words.zoom_out, zoom.checked_sub(1))}
                 {export(words.copy_svg, |svg| platform::copy(svg, |_| ()))}
@@ -45,7 +52,7 @@ pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>) -> Html {
         }
     };
     html! {
-        <Menu id="flow-menu" name={FlowLabels::of(lang).picture_menu} face={icon(Icon::More)} class="icon-button quiet" upwards=true
+        <Menu id="flow-menu" name={FlowLabels::of(lang).picture_menu} face={icon(Icon::More)} class="icon-button quiet"
             panel={MenuPanel::new(panel)} />
     }
 }

@@ -224,6 +224,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
                         <Overlay layout={shown.clone()} window={window.clone()} {position} {numbered} />
                     })}
                     {canvas("flow-hand", size, scale, None, html! { <>{is_lit.then(|| lit_chain(props, &shown))}{ghost}{under_hand(props, &shown, &hand.borrow(), lags, abilities)}</> })}
+                    {canvas("flow-cover", size, scale, None, cover_of_sweep(props, &layout).unwrap_or_default())}
                 </div>
                 {canvas("flow-ring", size, scale, None, invitation(props, &layout).unwrap_or_default())}
                 <layers::Heads is_opaque={layout.frame.split(viewport.offset()).0 > 0.0} layout={layout.clone()} figure={(*heads).clone()} {scale} />
@@ -232,10 +233,8 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{words.empty}</p>
             }
-            if props.run.previewer.is_some() && props.board.is_none() && !layout.chart.arrows.is_empty() {
-                {deciders.switch(props.lang, &props.on_request)}
-            }
-            {menu::menu(props, &zoom)}
+            {deciders.legend(props.lang)}
+            {menu::menu(props, &zoom, props.run.previewer.is_some() && props.board.is_none() && !layout.chart.arrows.is_empty())}
             <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang}
                 {is_docked} is_hidden={is_behind_chain} />
         </div>
@@ -258,6 +257,13 @@ fn use_heads(props: &FlowProps, layout: &Shared<Layout>, pointed: Option<usize>)
         let replayed = history.read(|history| Some(Cluster::at(history, (*position)?)));
         layout.heads(&replayed.unwrap_or_else(|| Cluster::of_view(&props.view)), step.as_ref())
     })
+}
+
+/// Hides what follows an edit in a puzzle. The style sheet moves the cover away.
+fn cover_of_sweep(props: &FlowProps, layout: &Layout) -> Option<Html> {
+    let line = props.board.as_ref()?.sweep?;
+    let cover = part::puzzles(|| Some(layout.cover(layout.place_after_edit(line)?)))?;
+    Some(html! { <g class="sweep">{render_shapes(&cover)}</g> })
 }
 
 /// Rings the message or the line on which the learner is invited to act.
@@ -293,7 +299,8 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
         shape,
         (frame.log_slots() > 0).then(|| format!("has-{}-slots", frame.log_slots())),
         (!has_cover(props)).then_some("is-over"),
-        props.chain().map(|_| "is-explaining")
+        props.chain().map(|_| "is-explaining"),
+        props.chain().and(props.inquiry.as_ref()).filter(|it| !it.keeps_colors()).map(|_| "is-faded")
     )
 }
 
@@ -335,13 +342,13 @@ fn lit_chain(props: &FlowProps, layout: &Layout) -> Html {
 }
 
 /// Scrolls to the step that the user points at, or else to a new chain. Its outcome stays in sight, unless the user
-/// has just made the edit with which it starts. A frame is too small for that.
+/// has just made the edit with which it starts. A frame is too small for that, and a puzzle plays forward first.
 #[hook]
 fn use_chain_in_sight(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) {
     let pointed = props.inquiry.as_ref().and_then(Inquiry::shown_step);
-    let is_about_edit = props.board.is_some()
-        || props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some() && !props.offer.is_in_frame);
-    let chain = props.chain().cloned();
+    let is_about_edit = props.board.is_none()
+        && props.inquiry.as_ref().is_some_and(|inquiry| inquiry.consequence().is_some() && !props.offer.is_in_frame);
+    let chain = props.chain().cloned().filter(|_| props.board.as_ref().is_none_or(|board| board.sweep.is_none()));
     let revealed = use_mut_ref(|| None);
     let viewport = viewport.clone();
     use_effect_with((chain, pointed, layout.clone()), move |(chain, pointed, layout)| {

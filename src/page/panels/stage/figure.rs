@@ -19,32 +19,11 @@ pub(super) fn data_value(value: Option<&DrawnValue>) -> Option<String> {
     value.map(|value| value.name.as_str().to_owned())
 }
 
-/// Returns the classes that use a paint as a fill and as a line.
-fn paint_classes(paint: Paint) -> [Option<&'static str>; 2] {
-    let (fill, line) = match paint {
-        Paint::None => return [None, None],
-        Paint::Ink => ("fill-ink", "line-ink"),
-        Paint::Dim => ("fill-dim", "line-dim"),
-        Paint::Edge => ("fill-edge", "line-edge"),
-        Paint::Ground => ("fill-ground", "line-ground"),
-        Paint::Panel => ("fill-panel", "line-panel"),
-        Paint::Marker => ("fill-marker", "line-marker"),
-        Paint::Highlight => ("fill-highlight", "line-highlight"),
-        Paint::Memory => ("fill-memory", "line-memory"),
-        Paint::Disk => ("fill-disk", "line-disk"),
-        Paint::DiskEdge => ("fill-disk-edge", "line-disk-edge"),
-        Paint::OnFill => ("fill-on-fill", "line-on-fill"),
-        Paint::Bad => ("fill-bad", "line-bad"),
-        Paint::Value | Paint::Owner(_) => ("fill-value", "line-value"),
-    };
-    [Some(fill), Some(line)]
-}
-
 /// Renders a path. With `is_measured`, dashes count in hundredths of the path.
 pub(super) fn render_path(brush: &Brush, data: &str, value: Option<&DrawnValue>, is_measured: bool) -> Html {
     let given = |text: &'static str| (!text.is_empty()).then_some(text);
     let owner = if let Paint::Owner(hue) = brush.line { Some(hue_class(hue)) } else { None };
-    let (fill, line) = (paint_classes(brush.fill)[0], paint_classes(brush.line)[1]);
+    let (fill, line) = (brush.fill.classes()[0], brush.line.classes()[1]);
     html! {
         <path
             class={classes!(given(brush.name), fill, line, owner, value_class(value))} d={data.to_owned()}
@@ -57,7 +36,7 @@ pub(super) fn render_path(brush: &Brush, data: &str, value: Option<&DrawnValue>,
 fn render_text(text: &StageText) -> Html {
     let (at, value, (plain, bold)) = (text.baseline(), text.value.as_ref(), text.paints());
     let class = classes!(
-        paint_classes(plain)[0],
+        plain.classes()[0],
         (text.emphasis == Emphasis::Strong).then_some("is-strong"),
         text.is_left_aligned.then_some("is-left"),
         text.has_halo.then_some("has-halo"),
@@ -68,7 +47,7 @@ fn render_text(text: &StageText) -> Html {
         <text {class} x={px(at.x)} y={px(at.y)} font-size={px(text.size)} data-value={data_value(value)}>
             { before }
             if !named.is_empty() {
-                <tspan class={paint_classes(bold)[0]}>{ named }</tspan>{ after }
+                <tspan class={bold.classes()[0]}>{ named }</tspan>{ after }
             }
         </text>
     }

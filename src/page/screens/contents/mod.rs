@@ -1,4 +1,4 @@
-//! The contents of the course with their search, and the glossary. They are a part of their own: see `part.rs`.
+//! *Learn* with its search, and the glossary. They are a part of their own: see `part.rs`.
 
 mod hits;
 mod keys;
@@ -8,17 +8,16 @@ mod pictures;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::route::CourseScreen;
-use crate::page::state::storage::progress::Progress;
 use crate::page::state::{PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
+use outline::Outline;
 use paxos_presentation::course::search::{MAX_QUERY_CHARS, Results, glossary, search};
-use paxos_presentation::course::{chapters, lessons};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::{ContentsWords, WelcomeWords};
+use paxos_presentation::i18n::course::ContentsWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_session::scenario::link::{SEARCH_ADDRESS, address_in};
 use std::rc::Rc;
-use yew::{Callback, Html, InputEvent, MouseEvent, Properties, component, html, use_effect_with, use_state};
+use yew::{Callback, Html, InputEvent, MouseEvent, Properties, classes, component, html, use_effect_with, use_state};
 
 const FIELD_ID: &str = "search-field";
 
@@ -54,44 +53,34 @@ fn Contents(props: &ContentsProps) -> Html {
         let listener = keys::listen(on_clear);
         move || drop(listener)
     });
-    let (progress, results) = (controller.progress(), is_searching.then(|| search(&query)));
+    let results = is_searching.then(|| search(&query));
+    let outline = Outline { progress: controller.progress(), lang };
+    let number = fragment.split('/').nth(2).and_then(|number| number.parse().ok());
+    let chapter = (!is_searching && screen == CourseScreen::Contents).then(|| outline.chapter(number));
     html! {
-        <main class="contents">
-            <div class="contents-top">
-                <div>
-                    <h1 id="page-title" tabindex="-1">{screen.title(lang)}</h1>
-                    <p class="dim">{lead(screen, &progress, lang)}</p>
-                </div>
+        <main class={classes!("contents", chapter.map(|_| "has-chapter"))}>
+            <div class="learn-rail">
                 {field(&query, results.as_ref(), &on_query, lang)}
+                {outline.chapters(chapter)}
+                {outline.aside()}
             </div>
-            if query.chars().count() > MAX_QUERY_CHARS {
-                <p class="dim">{fill(ContentsWords::of(lang).too_long, &[("count", &MAX_QUERY_CHARS)])}</p>
-            }
-            if let Some(results) = &results {
-                {hits::results(controller, results, lang)}
-            } else if screen == CourseScreen::Glossary {
-                {hits::glossary(controller, &glossary(), lang)}
-            } else {
-                {outline::outline(&progress, lang)}
-            }
+            <div class="learn-subject">
+                if query.chars().count() > MAX_QUERY_CHARS {
+                    <p class="dim">{fill(ContentsWords::of(lang).too_long, &[("count", &MAX_QUERY_CHARS)])}</p>
+                }
+                if let Some(chapter) = chapter {
+                    {outline.subject(chapter)}
+                } else if let Some(results) = &results {
+                    <h1 id="page-title" class="visually-hidden" tabindex="-1">{screen.title(lang)}</h1>
+                    {hits::results(controller, results, lang)}
+                } else {
+                    <div class="learn-head">
+                        <div><h1 id="page-title" tabindex="-1">{screen.title(lang)}</h1><p>{ContentsWords::of(lang).glossary_about}</p></div>
+                    </div>
+                    {hits::glossary(controller, &glossary(), lang)}
+                }
+            </div>
         </main>
-    }
-}
-
-fn lead(screen: CourseScreen, progress: &Progress, lang: Lang) -> Html {
-    let words = ContentsWords::of(lang);
-    if screen == CourseScreen::Glossary {
-        return words.glossary_about.into();
-    }
-    let done = chapters().iter().flat_map(CourseScreen::lessons).filter(|screen| progress.is_done(*screen)).count();
-    let resume = Some(progress.resume()).filter(|next| *next != screen && *progress != Progress::default());
-    html! {
-        <>
-            {fill(words.finished, &[("done", &done), ("count", &lessons().count())])}
-            if let Some(resume) = resume {
-                {" "}<a href={resume.href()}>{WelcomeWords::of(lang).resume}</a>
-            }
-        </>
     }
 }
 

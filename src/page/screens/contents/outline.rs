@@ -1,108 +1,231 @@
-//! The short paths and the chapters, with the learner's progress.
+//! The two halves of *Learn*: the list of chapters, and one chapter's puzzles, lessons and code levels side by side.
 
 use super::pictures::picture;
-use crate::page::screens::course::{DATA_VIEWER, screen_list};
 use crate::page::state::route::{CourseScreen, Link, ShortPath};
 use crate::page::state::storage::progress::Progress;
 use crate::page::widgets::icons::{Icon, icon};
-use paxos_presentation::course::{Chapter, chapters, level_chapters};
+use paxos_presentation::course::article;
+use paxos_presentation::course::ideas::{IdeaRow, Syllabus, rows};
+use paxos_presentation::course::{Chapter, chapters};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::{ContentsWords, CourseWords};
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::guide::GuideWords;
 use paxos_presentation::i18n::puzzles::PuzzleLink;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::scenario::parse;
 use yew::{Html, classes, html};
 
-pub(super) fn outline(progress: &Progress, lang: Lang) -> Html {
-    let (words, course) = (ContentsWords::of(lang), CourseWords::of(lang));
-    let names = [
-        (words.first_path, words.first_path_about),
-        (words.second_path, words.second_path_about),
-        (words.third_path, words.third_path_about),
-    ];
-    let quiz = CourseScreen::quiz().find(|screen| !progress.is_done(*screen)).unwrap_or(CourseScreen::QuizResult);
-    html! {
-        <>
-            <nav class="short-paths" aria-label={words.paths}>
-                {for ShortPath::all().zip(names).map(|(path, name)| path_card(path, name, progress, lang))}
-            </nav>
-            <div class="contents-card">
-                for chapter in chapters() {
-                    {section(chapter.number, chapter.title.get(lang), chapter_links(chapter, progress, lang),
-                        screen_list(CourseScreen::lessons(chapter), progress, lang), lang)}
-                }
-                for chapter in level_chapters() {
-                    {section(chapter.number, chapter.title.get(lang), chapter.summary.get(lang).into(),
-                        screen_list(chapter.levels.iter().map(CourseScreen::Level), progress, lang), lang)}
-                }
-            </div>
-            <p class="contents-links">
-                <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &CourseScreen::quiz().count())])}>{course.quiz}</a>
-                <a href={CourseScreen::Puzzles.href()}>{PuzzleLink::of(lang).puzzles}</a>
-                <a href={CourseScreen::Glossary.href()}>{course.glossary}</a>
-                <a href={DATA_VIEWER}>{course.data_viewer}</a>
-                <span class="dim">{words.stays_here}</span>
-            </p>
-        </>
-    }
+/// Returns a chapter's puzzles, lessons and code levels.
+fn columns(chapter: &'static Chapter, row: &IdeaRow) -> [Vec<CourseScreen>; 3] {
+    [
+        row.puzzles.iter().map(CourseScreen::Puzzle).collect(),
+        row.lessons.iter().map(|lesson| CourseScreen::Lesson(chapter, lesson)).collect(),
+        row.levels.iter().map(CourseScreen::Level).collect(),
+    ]
 }
 
-fn path_card(path: ShortPath, (title, about): (&'static str, &'static str), progress: &Progress, lang: Lang) -> Html {
-    let (words, links) = (ContentsWords::of(lang), path.links().collect::<Vec<_>>());
-    let is_done = |link: &&Link| progress.is_done(link.screen);
-    let (done, next) = (links.iter().filter(is_done).count(), links.iter().find(|link| !is_done(link)));
-    let (label, status) = match next {
-        _ if done == 0 => (words.start, words.path_length),
-        Some(_) => (words.go_on, words.path_progress),
-        None => (words.again, words.path_progress),
-    };
-    let class = classes!("button", (done > 0 && next.is_some()).then_some("primary"));
-    html! {
-        <section class="contents-card short-path">
-            <h2>{title}</h2>
-            <p class="dim">{about}</p>
-            <p class="path-progress dim">
-                <span class="pips">for link in &links { <i class={classes!(is_done(&link).then_some("is-done"))} /> }</span>
-                {fill(status, &[("done", &done), ("count", &links.len())])}
-            </p>
-            <a {class} href={next.or(links.first()).map(|link| link.href())} aria-label={format!("{label}: {title}")}>
-                {label}{icon(Icon::Arrow)}
+fn screens(chapter: &'static Chapter) -> Vec<CourseScreen> {
+    rows(chapter).iter().flat_map(|row| columns(chapter, row)).flatten().collect()
+}
+
+/// The puzzles' own texts are in a part that may not have loaded.
+fn title(screen: CourseScreen, lang: Lang) -> String {
+    let CourseScreen::Puzzle(puzzle) = screen else { return screen.title(lang) };
+    parse(puzzle.searched_text()).ok().and_then(|it| bilingual(lang, &it.title).map(str::to_owned)).unwrap_or_default()
+}
+
+pub(super) struct Outline {
+    pub progress: Progress,
+    pub lang: Lang,
+}
+
+impl Outline {
+    /// Returns the chapter with this number, or else the one in which the learner goes on.
+    pub fn chapter(&self, number: Option<u8>) -> &'static Chapter {
+        let next = self.progress.resume();
+        let named = chapters().iter().find(|chapter| Some(chapter.number) == number);
+        let current = || chapters().iter().find(|it| next.chapter() == Some(it.number) || screens(it).contains(&next));
+        named.or_else(current).unwrap_or(&chapters()[0])
+    }
+
+    pub fn chapters(&self, open: Option<&Chapter>) -> Html {
+        let (words, lang) = (ContentsWords::of(self.lang), self.lang);
+        let item = |chapter: &'static Chapter| {
+            let all = screens(chapter);
+            let done = all.iter().filter(|screen| self.progress.is_done(**screen)).count();
+            let count =
+                (done > 0).then(|| format!(" · {}", fill(words.done_count, &[("done", &done), ("count", &all.len())])));
+            html! {
+                <a href={CourseScreen::href_of_chapter(chapter)} aria-current={open.is_some_and(|it| it.number == chapter.number).then_some("page")}>
+                    {picture(&chapter.number.to_string())}
+                    <span><b>{chapter.number}{". "}{chapter.title.get(lang)}</b><small>{Syllabus::of(chapter).subject.get(lang)}{count}</small></span>
+                </a>
+            }
+        };
+        html! { <nav class="chapters" id="chapters" tabindex="-1" aria-label={words.chapters}>{for chapters().iter().map(item)}</nav> }
+    }
+
+    /// Renders the short paths, and the links to what belongs to no chapter.
+    pub fn aside(&self) -> Html {
+        let (words, course) = (ContentsWords::of(self.lang), CourseWords::of(self.lang));
+        let names = [
+            (words.first_path, words.first_path_about),
+            (words.second_path, words.second_path_about),
+            (words.third_path, words.third_path_about),
+        ];
+        let quiz =
+            CourseScreen::quiz().find(|screen| !self.progress.is_done(*screen)).unwrap_or(CourseScreen::QuizResult);
+        html! {
+            <div class="learn-aside">
+                <nav aria-labelledby="short-paths">
+                    <h2 id="short-paths">{words.paths}</h2>
+                    {for ShortPath::all().zip(names).map(|(path, name)| self.path(path, name))}
+                </nav>
+                <p>
+                    <a href={CourseScreen::Puzzles.href()}>{PuzzleLink::of(self.lang).all}</a>
+                    <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &CourseScreen::quiz().count())])}>{course.quiz}</a>
+                    <a href={CourseScreen::Glossary.href()}>{course.glossary}</a>
+                </p>
+            </div>
+        }
+    }
+
+    fn path(&self, path: ShortPath, (name, about): (&'static str, &'static str)) -> Html {
+        let links: Vec<Link> = path.links().collect();
+        let is_done = |link: &&Link| self.progress.is_done(link.screen);
+        let done = links.iter().filter(is_done).count();
+        let next = links.iter().find(|link| !is_done(link)).or(links.first());
+        html! {
+            <a href={next.map(|link| link.href())} title={about}>
+                {name}
+                if done > 0 { {" "}<small>{fill(ContentsWords::of(self.lang).done_count, &[("done", &done), ("count", &links.len())])}</small> }
             </a>
-        </section>
+        }
     }
-}
 
-fn section(number: u8, title: &'static str, about: Html, screens: Html, lang: Lang) -> Html {
-    html! {
-        <section class="chapter">
-            {picture(&number.to_string())}
-            <div>
-                <h2><small>{fill(CourseWords::of(lang).chapter, &[("number", &number)])}</small>{" "}{title}</h2>
-                <p class="chapter-links dim">{about}</p>
-            </div>
-            {screens}
-        </section>
+    /// Returns what comes next in a chapter. It keeps to the column that the learner has used last, if it can.
+    fn next_in(&self, chapter: &'static Chapter) -> CourseScreen {
+        let next = self.progress.resume();
+        let mut open = screens(chapter);
+        open.retain(|screen| !self.progress.is_done(*screen));
+        if open.contains(&next) || next.chapter() == Some(chapter.number) {
+            return next;
+        }
+        let is_alike = |screen: &&CourseScreen| std::mem::discriminant(*screen) == std::mem::discriminant(&next);
+        open.iter().find(is_alike).or(open.first()).copied().unwrap_or(next)
     }
-}
 
-fn chapter_links(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Html {
-    let (words, course) = (ContentsWords::of(lang), CourseWords::of(lang));
-    let solved = CourseScreen::exercises(chapter).filter(|screen| progress.is_done(*screen)).count();
-    html! {
-        <>
-            <a href={CourseScreen::Summary(chapter).href()}>{course.summary}</a>
-            if let Some(practice) = CourseScreen::practice(chapter) {
-                <a href={practice.href()}>{practice.title(lang)}</a>
+    pub fn subject(&self, chapter: &'static Chapter) -> Html {
+        let (words, lang) = (ContentsWords::of(self.lang), self.lang);
+        let next = self.next_in(chapter);
+        let rows = rows(chapter);
+        let has_column = [0, 2].map(|column| rows.iter().any(|row| !columns(chapter, row)[column].is_empty()));
+        let kinds = [
+            (Icon::Piece, PuzzleLink::of(lang).puzzles, words.puzzles_about, has_column[0]),
+            (Icon::Book, words.lessons, words.lessons_about, true),
+            (Icon::Code, words.levels, words.levels_about, has_column[1]),
+        ];
+        let is_new = screens(chapter).iter().all(|screen| !self.progress.is_done(*screen));
+        html! {
+            <>
+                <div class="learn-head">
+                    <div>
+                        <h1 id="page-title" tabindex="-1">{chapter.number}{". "}{chapter.title.get(lang)}</h1>
+                        <p>{Syllabus::of(chapter).lead.get(lang)}</p>
+                    </div>
+                    {self.placement(chapter)}
+                    if next != CourseScreen::Contents {
+                        <a class="button primary" href={next.href()}>
+                            <span class="ellipsis">{fill(if is_new { words.start_with } else { words.go_on }, &[("title", &title(next, lang))])}</span>{icon(Icon::Arrow)}
+                        </a>
+                    }
+                </div>
+                <div class={classes!("ideas", (!has_column[0]).then_some("lacks-puzzles"), (!has_column[1]).then_some("lacks-levels"))}>
+                    <div class="idea-kinds" aria-hidden="true">
+                        <span></span>
+                        for (sign, name, about, is_there) in kinds {
+                            <span>if is_there { {icon(sign)}<b>{name}</b>{about} }</span>
+                        }
+                    </div>
+                    {for rows.iter().enumerate().map(|(index, row)| self.row(chapter, row, index, next))}
+                </div>
+                <p class="learn-notes">
+                    <a href={format!("./lessons/{}#chapter-{}", lang.pick("", "zh/"), chapter.number)}>{words.printable}</a>
+                    <span>{words.stays_here}</span>
+                </p>
+            </>
+        }
+    }
+
+    fn placement(&self, chapter: &'static Chapter) -> Option<Html> {
+        let placement = CourseScreen::placement(chapter)?;
+        let course = CourseWords::of(self.lang);
+        Some(match self.progress.is_right(placement) {
+            true => html! { <span class="ok">{icon(Icon::Check)}{ContentsWords::of(self.lang).known_tag}</span> },
+            false => {
+                html! { <a class="button quiet" href={placement.href()} title={course.know_about}>{course.know}</a> }
             }
-            if solved > 0 {
-                <span>{fill(words.solved_count, &[("done", &solved), ("count", &chapter.exercises().len())])}</span>
-            }
-            if let Some(placement) = CourseScreen::placement(chapter) {
-                if progress.is_right(placement) {
-                    <span class="ok">{icon(Icon::Check)}{words.known_tag}</span>
-                } else {
-                    <a href={placement.href()} title={course.know_about}>{course.know}</a>
-                }
-            }
-        </>
+        })
+    }
+
+    fn row(&self, chapter: &'static Chapter, row: &IdeaRow, index: usize, next: CourseScreen) -> Html {
+        let [mut puzzles, mut lessons, levels] = columns(chapter, row);
+        // The last row has no lessons of its own.
+        if lessons.is_empty() {
+            puzzles.extend(CourseScreen::practice(chapter));
+            lessons.push(CourseScreen::Summary(chapter));
+        }
+        let is_current = [&puzzles, &lessons, &levels].iter().any(|column| column.contains(&next));
+        let items =
+            |screens: Vec<CourseScreen>| screens.into_iter().map(|it| self.item(it, it == next)).collect::<Html>();
+        html! {
+            <section class={classes!("idea", is_current.then_some("is-current"))}>
+                <h2>{row.title.get(self.lang)}</h2>
+                <ul>{items(puzzles)}</ul>
+                <ul>if index == 0 && chapter.opens_with_article() { {self.article()} }{items(lessons)}</ul>
+                <ul>{items(levels)}</ul>
+            </section>
+        }
+    }
+
+    fn article(&self) -> Html {
+        let words = ContentsWords::of(self.lang);
+        html! {
+            <li>
+                <a href={article::path(self.lang)}>
+                    <i class="pip">{icon(Icon::Document)}</i>
+                    <span>{words.article}{" "}<span class="subtitle">{words.tutorial}</span></span><small>{words.tutorial}</small>
+                </a>
+            </li>
+        }
+    }
+
+    fn item(&self, screen: CourseScreen, is_next: bool) -> Html {
+        let (words, lang) = (ContentsWords::of(self.lang), self.lang);
+        let solved = |chapter: &'static Chapter| {
+            let done = CourseScreen::exercises(chapter).filter(|screen| self.progress.is_done(*screen)).count();
+            (done > 0).then(|| fill(words.solved_count, &[("done", &done), ("count", &chapter.exercises().len())]))
+        };
+        let (sign, kind, subtitle) = match screen {
+            CourseScreen::Puzzle(puzzle) => (Icon::Piece, words.puzzle, Some(puzzle.term.get(lang).to_owned())),
+            CourseScreen::Lesson(_, lesson) => (Icon::Book, words.lesson, Some(lesson.subtitle.get(lang).to_owned())),
+            CourseScreen::Level(_) => (Icon::Code, words.level, None),
+            CourseScreen::Summary(chapter) => (Icon::Flag, "", solved(chapter)),
+            _ => (Icon::Cards, "", Some(words.practice_about.to_owned())),
+        };
+        html! {
+            <li>
+                <a href={screen.href()} aria-current={is_next.then_some("step")}>
+                    if self.progress.is_done(screen) {
+                        <i class="pip is-done" role="img" aria-label={GuideWords::of(lang).step_done}>{icon(Icon::Check)}</i>
+                    } else {
+                        <i class="pip">{icon(sign)}</i>
+                    }
+                    <span>{title(screen, lang)}if let Some(subtitle) = subtitle { {" "}<span class="subtitle">{subtitle}</span> }</span>
+                    <small>{kind}</small>
+                </a>
+            </li>
+        }
     }
 }

@@ -5,9 +5,8 @@ mod lesson;
 mod reading;
 mod review;
 
-pub use bar::{language_button, play_button, site_bar};
 pub use lesson::{on_key, takeaway};
-pub use reading::{DATA_VIEWER, screen_list};
+pub use reading::screen_list;
 
 use super::exercise::ExercisePanel;
 use super::header::HeaderProps;
@@ -19,7 +18,7 @@ use crate::page::state::{EditorAction, PageState};
 use lesson::LessonNarrator;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::CourseWords;
-use paxos_presentation::i18n::course::{QuestionWords, WelcomeWords};
+use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::testing::LevelWords;
 use paxos_session::part;
 use reading::ReadingPage;
@@ -59,7 +58,7 @@ pub fn after_exercise(controller: &RunController, screen: CourseScreen, lang: La
                 <button type="button" class="link-button" onclick={controller.callback(lesson::explore)}>{CourseWords::of(lang).explore}</button>
             }
             <a class="button primary" href={next.href()}>
-                {if matches!(screen, CourseScreen::Dare(_)) { WelcomeWords::of(lang).start } else { next_label(next.screen, lang) }}
+                {if matches!(screen, CourseScreen::Dare(_)) { CourseWords::of(lang).start } else { next_label(next.screen, lang) }}
             </a>
         </>
     }
@@ -71,6 +70,6 @@ fn next_label(next: CourseScreen, lang: Lang) -> &'static str {
 }
 
 /// Navigates to a screen, as a click on a link would.
-pub fn go(screen: CourseScreen) {
+fn go(screen: CourseScreen) {
     platform::go_to(&screen.href());
 }

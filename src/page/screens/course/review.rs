@@ -1,6 +1,7 @@
 //! The chapter summaries and the quiz result. Both show the learner's first answers beside the right ones.
 
-use super::{DATA_VIEWER, go, screen_list};
+use super::reading::DATA_VIEWER;
+use super::{go, screen_list};
 use crate::page::effects::RunController;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::RouteAction;
@@ -10,11 +11,12 @@ use crate::page::state::tour::answer_key;
 use crate::page::widgets::glossary::without_terms;
 use crate::page::widgets::icons::{Icon, icon};
 use paxos_engine::specs::ProtocolName;
-use paxos_presentation::course::{Algorithm, Chapter, chapters, level_chapters};
+use paxos_presentation::course::{Algorithm, Chapter, chapters};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::{CourseWords, QuestionWords, WelcomeWords};
+use paxos_presentation::i18n::course::{CourseWords, PlaceWords, QuestionWords};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::guide::GuideWords;
+use paxos_presentation::i18n::navigation::OperateWords;
 use paxos_presentation::i18n::practice::PracticeLink;
 use paxos_presentation::i18n::profile::ProfileWords;
 use paxos_presentation::i18n::puzzles::PuzzleLink;
@@ -49,14 +51,11 @@ pub fn summary(chapter: &'static Chapter, progress: &Progress, lang: Lang) -> Ht
             }
             <p class="button-pair summary-links">
                 <a class="button" href={CourseScreen::Glossary.href()}>{labels.glossary}</a>
-                if let Some(lab) = level_chapters().iter().find(|it| it.builds_on == chapter.number) {
-                    <a class="button" href={CourseScreen::Level(&lab.levels[0]).href()}>{lab.title.get(lang)}</a>
-                }
                 if chapter.offers_data_viewer() {
                     <a class="button" href={DATA_VIEWER}>{labels.data_viewer}</a>
                 }
                 if chapter.offers_planner() {
-                    <a class="button" href="#plan">{WelcomeWords::of(lang).plan}</a>
+                    <a class="button" href="#plan">{OperateWords::of(lang).plan}</a>
                 }
             </p>
             <div class="reading-row summary-actions">
@@ -121,7 +120,7 @@ pub fn quiz_result(controller: &RunController, progress: &Progress, lang: Lang) 
             </div>
             <ul class="course-cards">{for CourseScreen::quiz().map(|screen| card(screen, progress, lang))}</ul>
             <p class="button-pair summary-links">
-                <a class="button" href={CourseScreen::Contents.href()}>{CourseWords::of(lang).contents}</a>
+                <a class="button" href={CourseScreen::Contents.href()}>{PlaceWords::of(lang).learn}</a>
                 <a class="button" href={DATA_VIEWER}>{CourseWords::of(lang).data_viewer}</a>
             </p>
         </>

@@ -1,6 +1,7 @@
-//! The gallery: a search field, the user's scenarios, a link to the course, and all built-in scenarios.
+//! *Examples*: a search field, the guided story, all built-in scenarios, and then the user's own.
 
 use super::gallery_search::Listed;
+use super::own_scenario::HEADING_ID;
 use super::own_scenarios::{OwnScenarios, use_own_scenarios};
 use super::saved_runs::{saved_runs, saved_runs_jump};
 use super::{DialogProps, Modal};
@@ -9,20 +10,19 @@ use crate::page::panels::protocol::PageHooks;
 use crate::page::panels::protocol_table::protocol_table;
 use crate::page::state::library::LibraryReport;
 use crate::page::state::model::Shared;
-use crate::page::state::route::CourseScreen;
 use crate::page::state::{Dialog, PageAction};
 use paxos_engine::specs::ProtocolName;
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::WelcomeWords;
 use paxos_presentation::i18n::dialogs::DialogLabels;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::navigation::NavigationWords;
+use paxos_presentation::i18n::library::LibraryWords;
+use paxos_presentation::i18n::navigation::{LiveWords, NavigationWords};
 use paxos_presentation::i18n::profile::ProfileWords;
 use paxos_presentation::i18n::shell::bilingual;
 use paxos_protocols::with_protocol;
 use paxos_session::scenario::Scenario;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_memo, use_state};
+use yew::{Callback, Html, InputEvent, MouseEvent, Properties, TargetCast, component, html, use_memo, use_state};
 
 const TABLE_ID: &str = "gallery-protocols";
 
@@ -45,15 +45,15 @@ pub fn Gallery(GalleryProps { dialog: props, report }: &GalleryProps) -> Html {
     let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     let new_run = props.controller.callback(|controller| controller.dispatch(PageAction::Dialog(Some(Dialog::NewRun))));
     html! {
-        <Modal title={words.gallery} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
+        <Modal title={navigation.examples} lang={props.lang} on_close={props.on_close.clone()} class="modal-wide modal-tall">
             <input type="search" class="gallery-search" aria-label={navigation.search} placeholder={navigation.search} {oninput} />
-            if shows_own && !platform::is_embedded() {
-                <OwnScenarios controller={props.controller.clone()} scenarios={own} report={report.clone()} lang={props.lang} />
-            }
             <p class="dim" role="status">
                 {if is_searching { fill(navigation.found, &[("count", &count)]) } else { words.gallery_about.to_owned() }}
             </p>
             {if is_searching { sections(props, &found) } else { everything(props, &found) }}
+            if shows_own && !platform::is_embedded() {
+                <OwnScenarios controller={props.controller.clone()} scenarios={own} report={report.clone()} lang={props.lang} />
+            }
             <div class="modal-buttons">
                 <button type="button" class="button" onclick={new_run}>{words.gallery_new}</button>
             </div>
@@ -61,12 +61,12 @@ pub fn Gallery(GalleryProps { dialog: props, report }: &GalleryProps) -> Html {
     }
 }
 
-/// Renders the scenarios with the course, the table of protocols and the user's saved runs.
+/// Renders the scenarios with the guided story, the table of protocols and the user's saved runs.
 fn everything(props: &DialogProps, all: &[&Listed]) -> Html {
-    let (welcome, table, yours) = (WelcomeWords::of(props.lang), ProfileWords::of(props.lang).title, saved_runs(props));
+    let (table, yours) = (ProfileWords::of(props.lang).title, saved_runs(props));
     html! {
         <>
-            <nav class="gallery-jump" aria-label={DialogLabels::of(props.lang).gallery}>
+            <nav class="gallery-jump" aria-label={NavigationWords::of(props.lang).examples}>
                 for protocol in ProtocolName::ALL {
                     {jump(heading(protocol, props.lang), heading_id(protocol))}
                 }
@@ -74,16 +74,36 @@ fn everything(props: &DialogProps, all: &[&Listed]) -> Html {
                 if yours.is_some() {
                     {saved_runs_jump(props.lang)}
                 }
+                if !platform::is_embedded() {
+                    {jump(LibraryWords::of(props.lang).heading, HEADING_ID.to_owned())}
+                }
             </nav>
-            <a class="gallery-entry gallery-course" href={CourseScreen::Contents.href()}>
-                <strong>{welcome.course}</strong><span class="dim">{welcome.start_about}</span>
-            </a>
+            {all.first().map(|first| story(props, &first.scenario))}
             {sections(props, all)}
             <h3 id={TABLE_ID} tabindex="-1">{table}</h3>
             {protocol_table(props.lang, &ProtocolName::ALL)}
             {yours}
         </>
     }
+}
+
+/// The first example of a protocol tells its story.
+fn story(props: &DialogProps, scenario: &Scenario) -> Html {
+    let words = LiveWords::of(props.lang);
+    let protocol = with_protocol!(scenario.settings.protocol, P => P::short_title(props.lang));
+    html! {
+        <button type="button" class="gallery-entry gallery-story" onclick={opens(props, scenario)}>
+            <strong>{words.story}</strong><span class="dim">{fill(words.story_about, &[("protocol", &protocol)])}</span>
+        </button>
+    }
+}
+
+fn opens(props: &DialogProps, scenario: &Scenario) -> Callback<MouseEvent> {
+    let (controller, scenario, on_close) = (props.controller.clone(), scenario.clone(), props.on_close.clone());
+    Callback::from(move |_| {
+        on_close.emit(());
+        controller.open_example(scenario.clone());
+    })
 }
 
 /// Renders the scenarios, which are grouped by protocol, under a heading for each protocol.
@@ -116,13 +136,7 @@ fn heading_id(protocol: ProtocolName) -> String {
 /// Renders a button that opens a scenario.
 fn entry(props: &DialogProps, name: &'static str, scenario: &Scenario) -> Html {
     let words = DialogLabels::of(props.lang);
-    let onclick = {
-        let (controller, scenario, on_close) = (props.controller.clone(), scenario.clone(), props.on_close.clone());
-        Callback::from(move |_| {
-            on_close.emit(());
-            controller.open_example(scenario.clone());
-        })
-    };
+    let onclick = opens(props, scenario);
     let title = bilingual(props.lang, &scenario.title).unwrap_or(name);
     let current = scenario.title == props.shown.facts.title;
     let about = bilingual(props.lang, &scenario.about).unwrap_or_default();

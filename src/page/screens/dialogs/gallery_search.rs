@@ -40,7 +40,7 @@ mod tests {
         let found = |query| all.iter().filter(|it| it.matches(query)).map(|it| it.name).collect::<Vec<_>>();
         assert_eq!(found(" ").len(), gallery().len());
         assert_eq!(found("SPLIT raft vote"), ["raft-split-vote"]);
-        assert_eq!(found("三个节点达成一致"), ["first-run"]);
+        assert_eq!(found("三台服务器达成一致"), ["first-run"]);
         assert_eq!(found("raft leader dies"), ["raft-leader-crash"]);
         assert!(found("raft zebra").is_empty());
     }

@@ -28,12 +28,14 @@ mod saved_checks;
 mod saved_runs;
 mod share;
 
+use crate::page::controls::transport::{TransportProps, fault_sliders};
 use crate::page::effects::RunController;
 use crate::page::state::{Dialog, DisplayedRun, PageAction, PageState, RouteAction};
 use leave_exercise::LeaveExercise;
 use modal::Modal;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::editor::EditorWords;
+use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::part;
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, component, html, use_effect_with};
@@ -62,6 +64,11 @@ pub fn open_dialog(controller: &RunController, page: &PageState) -> Html {
     let props = DialogProps { controller: controller.clone(), shown: page.shown.clone(), lang: page.lang, on_close };
     part::panels(|| match dialog {
         Dialog::Keys => keys::keys_dialog(&props),
+        Dialog::Faults => html! {
+            <Modal title={ShellLabels::of(page.lang).faults} lang={page.lang} on_close={props.on_close}>
+                {fault_sliders(&TransportProps::new(controller, page))}
+            </Modal>
+        },
         Dialog::Properties => properties::properties_dialog(&props, page),
         Dialog::Expectations => expectations::expectations_dialog(&props, page),
         Dialog::Flaws => flaws::flaws_dialog(&props, &page.flaws),

@@ -12,7 +12,7 @@ use crate::page::widgets::markup::authored_without_terms;
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use paxos_presentation::course::Level;
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::{CourseWords, QuestionWords};
+use paxos_presentation::i18n::course::{CourseWords, PlaceWords, QuestionWords};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::library::LibraryWords;
 use paxos_presentation::i18n::marking::MarkDialogWords;
@@ -138,7 +138,7 @@ pub fn ending(controller: &RunController, level: &'static Level, lang: Lang) -> 
             <div class="level-ending">
                 <p><strong>{CourseWords::of(lang).takeaway}</strong>{" "}{level.takeaway.get(lang)}</p>
                 <a class="button primary" href={next.href()}>
-                    {if next == CourseScreen::Contents { CourseWords::of(lang).contents } else { words.next }}
+                    {if next == CourseScreen::Contents { PlaceWords::of(lang).learn } else { words.next }}
                 </a>
             </div>
             if let Some(sequel) = sequel {

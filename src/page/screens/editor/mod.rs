@@ -75,7 +75,7 @@ pub fn editor_pane(controller: &RunController, page: &PageState, editor: &Rc<Edi
                 {close_button(controller, page.lang)}
             </div>
             {match editor.form {
-                None => html! { <div class="editor-add">{additions(controller, page.lang, "button")}</div> },
+                None => html! { <div class="editor-add">{additions(controller, page.lang)}</div> },
                 Some(Form::Title) => html! { <texts::TitleForm ..props /> },
                 Some(Form::Caption) => html! { <texts::CaptionForm ..props /> },
                 Some(Form::Question) => html! { <question::QuestionForm ..props /> },
@@ -87,14 +87,7 @@ pub fn editor_pane(controller: &RunController, page: &PageState, editor: &Rc<Edi
     }
 }
 
-/// Renders the section of a menu that adds something at the cursor. Learners don't get it.
-pub fn add_section(controller: &RunController, page: &PageState) -> Option<Html> {
-    page.offer().adds_lines.then(|| {
-        html! { <details><summary>{EditorLabels::of(page.lang).add}</summary>{additions(controller, page.lang, "menu-item")}</details> }
-    })
-}
-
-fn additions(controller: &RunController, lang: Lang, class: &'static str) -> Html {
+fn additions(controller: &RunController, lang: Lang) -> Html {
     let words = EditorWords::of(lang);
     let button = |name: &'static str, form: fn(&RunController) -> Form| {
         let onclick = controller.callback(move |controller| {
@@ -102,7 +95,7 @@ fn additions(controller: &RunController, lang: Lang, class: &'static str) -> Htm
             controller.pause();
             open(controller, Some(form(controller)));
         });
-        html! { <button type="button" {class} data-closes="" {onclick}>{name}</button> }
+        html! { <button type="button" class="button" {onclick}>{name}</button> }
     };
     html! {
         <>

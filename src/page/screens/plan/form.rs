@@ -4,8 +4,8 @@ use super::{PlanMessage, PlanScreen, edits, layout_name};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::segments::segments;
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::WelcomeWords;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::navigation::OperateWords;
 use paxos_presentation::i18n::plan_form::PlanFormWords;
 use paxos_presentation::plan::form::{PRESETS, PlanForm, System, TimeField, consequences, count};
 use paxos_presentation::plan::{MAX_SITES, MAX_VOTERS, layout_text};
@@ -31,7 +31,7 @@ pub(super) fn layout_form(plan: &PlanScreen, context: &Context<PlanScreen>) -> H
     let names = [0, 1].map(|index| layout_name(index, count, lang));
     html! {
         <section class="plan-form" aria-labelledby="plan-form-title">
-            <h2 id="plan-form-title">{WelcomeWords::of(lang).plan}</h2>
+            <h2 id="plan-form-title">{OperateWords::of(lang).plan}</h2>
             if count > 1 {
                 <div class="plan-layouts">
                     {segments(words.layout, &[(0, names[0].as_str()), (1, names[1].as_str())], index, &link.callback(PlanMessage::Choose))}

@@ -6,12 +6,12 @@ mod findings;
 mod form;
 mod map;
 
-use super::course::site_bar;
 use crate::page::browser::platform::{self, Timeout};
 use crate::page::effects::RunController;
 use crate::page::effects::checker::CheckHandle;
 use crate::page::effects::checker::job::{JobFailure, JobReport, start_plan};
 use crate::page::state::{PageState, RouteAction};
+use crate::page::widgets::site_header::operate_tabs;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::plan_form::PlanFormWords;
@@ -31,7 +31,7 @@ pub fn screen(controller: &RunController, page: &PageState) -> Html {
     let ((visit, fragment), lang) = (page.opened.clone(), page.lang);
     html! {
         <>
-            {site_bar(controller, page.screen, lang)}
+            {operate_tabs(lang, true)}
             {for [html! { <PlanScreen key={visit} controller={controller.clone()} {fragment} {lang} /> }]}
         </>
     }

@@ -3,7 +3,6 @@
 mod card;
 mod result;
 
-use super::course::{language_button, play_button};
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
@@ -11,11 +10,11 @@ use crate::page::state::route::CourseScreen;
 use crate::page::state::storage::progress::ProgressChange;
 use crate::page::state::{PageState, RouteAction};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::site_header::in_header;
 use card::CardView;
 use paxos_presentation::course::Chapter;
 use paxos_presentation::course::practice::{Answer, CARDS_IN_ROUND, Card, Deck, Round};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::CourseWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::practice::PracticeWords;
 use std::rc::Rc;
@@ -160,17 +159,13 @@ impl Practice {
     }
 
     fn header(&self, context: &Context<Self>) -> Html {
-        let PracticeProps { controller, deck, lang, .. } = context.props();
-        let contents = CourseWords::of(*lang).contents;
-        html! {
-            <header class="header course-bar practice-bar">
-                <a class="button to-contents" href={CourseScreen::Contents.href()} aria-label={contents}>{icon(Icon::List)}<span>{contents}</span></a>
-                <h1><span class="ellipsis">{deck.title(*lang)}</span></h1>
+        let PracticeProps { deck, lang, .. } = context.props();
+        in_header(html! {
+            <div class="course-bar">
+                <h1 class="page-name"><span class="ellipsis">{deck.title(*lang)}</span></h1>
                 <div class="practice-steps">{for (0..CARDS_IN_ROUND).map(|index| self.step(context, index))}</div>
-                {language_button(controller, *lang)}
-                {play_button(controller, *lang)}
-            </header>
-        }
+            </div>
+        })
     }
 
     fn step(&self, context: &Context<Self>, index: usize) -> Html {

@@ -1,11 +1,13 @@
 //! Keeps track of the hints and of *It can't be done*, and runs the searches behind them between frames.
 
+use super::sweep::own_commands;
 use crate::page::effects::RunController;
 use crate::page::state::WorkbenchAction;
 use crate::page::state::model::Shared;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::why::WhyAction;
 use crate::page::widgets::slices::use_slices;
+use paxos_engine::sim::Command;
 use paxos_session::Slice;
 use paxos_session::edits::Edit;
 use paxos_session::puzzles::{PuzzleSearch, PuzzleVerdict, PuzzleView, Solution};
@@ -16,6 +18,8 @@ use yew::prelude::*;
 const TRIES_PER_RENDER: usize = 100;
 /// The first hint names a server, and the second one marks an edit.
 const PLAIN_HINT: u8 = 2;
+/// *It can't be done* appears after this many different tries have failed.
+const TRIES_BEFORE_CLAIM: usize = 2;
 
 type Search = Shared<Option<RefCell<PuzzleSearch>>>;
 
@@ -25,6 +29,10 @@ pub(super) struct Wishes {
     pub hints: u8,
     /// The version of the run at which the user has said that it can't be done.
     pub claim: Option<u32>,
+    /// Whether the user is asked why it can't be done.
+    pub is_choosing: bool,
+    /// The version of the run at which the user has given a wrong reason, and the number of failed tries until then.
+    pub refuted: Option<(u32, usize)>,
 }
 
 /// How far a search has come.
@@ -44,6 +52,8 @@ pub(super) enum Standing {
     Solved,
     /// The user has said that it can't be done, and the search has not borne that out.
     Claimed,
+    /// The user has given a wrong reason for that.
+    Refuted,
     /// The user has rightly said so.
     Impossible,
 }
@@ -54,6 +64,8 @@ pub(super) struct Coach {
     pub standing: Standing,
     /// From the search that the standing rests on.
     pub finding: Finding,
+    /// The number of different tries that have failed.
+    pub failed_tries: usize,
 }
 
 impl Standing {
@@ -74,7 +86,18 @@ impl Standing {
     }
 }
 
+impl Wishes {
+    /// After a wrong reason, the next one costs one more new try.
+    fn may_give_reason(self, failed_tries: usize) -> bool {
+        failed_tries >= self.refuted.map_or(TRIES_BEFORE_CLAIM, |(_, tries)| tries + 1)
+    }
+}
+
 impl Coach {
+    pub fn may_give_reason(&self) -> bool {
+        self.wishes.may_give_reason(self.failed_tries)
+    }
+
     pub fn has_plain_hint(&self) -> bool {
         self.wishes.hints >= PLAIN_HINT
     }
@@ -97,9 +120,26 @@ pub(super) fn use_coach(controller: &RunController, puzzle: &PuzzleView, version
     let wants_hint = wishes.hints > 0 && !puzzle.is_solved;
     let of_whole = use_search(&whole, is_claimed || puzzle.has_failed() || (wants_hint && !is_midway));
     let of_onward = use_search(&onward, wants_hint && is_midway);
-    let standing = Standing::of(puzzle, wishes.hints, is_claimed, &of_whole);
+    let is_refuted = wishes.refuted.is_some_and(|(at, _)| at == version) && wishes.hints == 0;
+    let standing =
+        if is_refuted { Standing::Refuted } else { Standing::of(puzzle, wishes.hints, is_claimed, &of_whole) };
+    let failed_tries = use_failed_tries(controller, puzzle, version);
     use_verdict(controller, puzzle, &whole, standing, (version, of_whole.verdict));
-    Coach { wishes, standing, finding: if is_midway { of_onward } else { of_whole } }
+    Coach { wishes, standing, finding: if is_midway { of_onward } else { of_whole }, failed_tries }
+}
+
+/// Two tries are the same if they have the same edits, in any order.
+#[hook]
+fn use_failed_tries(controller: &RunController, puzzle: &PuzzleView, version: u32) -> usize {
+    let tries = use_mut_ref(Vec::<Vec<Command>>::new);
+    *use_memo(version, |_| {
+        let mut tries = tries.borrow_mut();
+        let edits: Vec<Command> = controller.read(own_commands).into_iter().map(|(_, command)| command).collect();
+        if puzzle.has_failed() && !tries.iter().any(|known| edits.iter().all(|edit| known.contains(edit))) {
+            tries.push(edits);
+        }
+        tries.len()
+    })
 }
 
 #[hook]
@@ -147,6 +187,13 @@ fn use_verdict(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_reason_needs_two_tries_and_a_wrong_one_costs_another() {
+        let may = |refuted, tries| Wishes { refuted, ..Wishes::default() }.may_give_reason(tries);
+        assert_eq!([may(None, 1), may(None, 2)], [false, true]);
+        assert_eq!([may(Some((7, 3)), 3), may(Some((7, 3)), 4)], [false, true]);
+    }
 
     #[test]
     fn a_claim_wins_only_if_the_search_is_complete_and_the_author_agrees() {

@@ -1,31 +1,41 @@
-//! The screen of a puzzle: its goal and budget, the flow, the dock, and a line that says how things stand.
+//! The screen of a puzzle: its goal and budget, its picture, and a foot with the rule and the verdict.
 //!
-//! `coach` keeps the hints and the searches, `status` writes the last line, and `ladder` lists the built-in puzzles.
+//! `coach` keeps the hints and the searches, and `sweep` plays an edit forward. `picture` draws the run, and `status`
+//! and `buttons` fill the foot. `list` lists the built-in puzzles, and `ending` follows the last one of a protocol.
+//!
+//! The front page is the first puzzle with the same markup, which `crates/plain-pages/src/front.rs` writes.
 
+mod buttons;
 mod coach;
-mod ladder;
+mod ending;
+mod list;
+mod picture;
 mod status;
+mod sweep;
 
-pub use ladder::top;
+pub use list::top;
 
 use super::dock::dock;
-use super::flow::with_future;
 use super::regions::Regions;
 use crate::page::controls::notice::Notices;
 use crate::page::effects::RunController;
-use crate::page::panels::flow::{Board, FlowPicture, FlowRun, Request};
-use crate::page::state::model::Shared;
-use crate::page::state::{PageState, WorkbenchAction};
+use crate::page::panels::protocol::PageHooks;
+use crate::page::state::PageState;
+use crate::page::state::route::{CourseScreen, Link};
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::markup::{authored_in_puzzle, authored_without_terms};
-use coach::{Coach, use_coach};
-use paxos_presentation::i18n::puzzles::{PuzzleLabels, edits_left};
+use crate::page::widgets::markup::authored_in_puzzle;
+use coach::{Coach, Standing, use_coach};
+use paxos_presentation::drawing::flow::LargeChart;
+use paxos_presentation::explain::tries::Report;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::puzzles::{self, PuzzleLabels, edits_left};
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
-use paxos_session::edits::Edit;
+use paxos_protocols::with_protocol;
+use paxos_session::history::value_colors::ValueColors;
 use paxos_session::puzzles::PuzzleView;
-use paxos_session::scenario::EditKind;
-use paxos_session::views::outline::Outline;
 use paxos_session::{Session, part};
+use std::rc::Rc;
+use sweep::{Sweep, use_sweep};
 use yew::prelude::*;
 
 /// Renders the open run's puzzle. Its parts arrive with the run.
@@ -41,94 +51,137 @@ struct PuzzleProps {
     page: PageState,
 }
 
+/// What the parts of the screen know about the current try.
+#[derive(Clone, PartialEq)]
+struct Try {
+    controller: RunController,
+    page: PageState,
+    puzzle: Rc<PuzzleView>,
+    coach: Coach,
+    report: Rc<Report>,
+    sweep: Sweep,
+    is_large: bool,
+}
+
 #[component]
-fn PuzzleScreen(props: &PuzzleProps) -> Html {
-    let PuzzleProps { controller, page } = props;
+fn PuzzleScreen(PuzzleProps { controller, page }: &PuzzleProps) -> Html {
     let version = page.shown.status.history_version;
-    let played = use_memo(version, |_| controller.read(|run| (Shared::from(run.outline()), run.puzzle())));
-    let (outline, puzzle) = &*played;
-    let puzzle = puzzle.clone().unwrap_or_default();
+    let puzzle = use_memo(version, |_| controller.read(Session::puzzle).unwrap_or_default());
     let coach = use_coach(controller, &puzzle, version);
-    let flow = use_flow(props, outline, &puzzle, &coach);
-    let explained = page.workbench.inquiry.chain().and_then(|chain| chain.links.last());
-    let is_late = explained.zip(puzzle.first_effect).is_some_and(|(last, effect)| last.step.event < effect);
+    let sweep = use_sweep(controller, version);
+    let is_large = *use_memo((), |()| controller.read(|run| LargeChart::suits(&run.untouched())));
+    let report = use_memo((version, page.workbench.inquiry.chain().cloned(), page.lang), |(_, chain, lang)| {
+        controller.read(|run| Report::new(run, &puzzle, chain.as_deref(), *lang))
+    });
+    let now = Try { controller: controller.clone(), page: page.clone(), puzzle, coach, report, sweep, is_large };
+    let class = classes!(
+        "board",
+        is_large.then_some("is-large"),
+        page.shown.view.protocol.keeps_log().then_some("has-log"),
+        now.sweep.line.map(|_| "is-sweeping"),
+        now.coach.standing.is_won().then_some("is-won"),
+        (now.coach.standing == Standing::Failed).then_some("is-failed"),
+    );
     html! {
-        <div class="puzzle">
-            {heading(controller, page, &puzzle)}
-            if page.notice.is_some() {
-                <div class="notice-anchor">
+        <div {class} onkeydown={now.sweep.skip.reform(drop)}>
+            {now.introduction()}
+            {now.heading()}
+            <div class="notice-anchor">
+                if page.notice.is_some() {
                     <Notices controller={controller.clone()} notice={page.notice.clone()} lang={page.lang} end={Html::default()} />
-                </div>
-            }
-            <section class="puzzle-flow" id="stage" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>{flow}</section>
-            if page.workbench.inquiry.chain().is_some() {
-                {dock(controller, page)}
-            } else {
-                {rules(page)}
-            }
-            <status::Status controller={controller.clone()} {is_late} {puzzle} {coach} screen={page.screen.in_course()} lang={page.lang}
-                read_only={!page.offer().changes_run} {version} />
+                }
+            </div>
+            <section class="board-picture" id="stage" tabindex="-1" aria-label={ShellLabels::of(page.lang).diagram}>
+                <picture::Picture now={now.clone()} />
+                if now.sweep.line.is_some() { <div class="board-skip" onclick={now.sweep.skip.reform(drop)}></div> }
+            </section>
+            <status::Foot now={now.clone()} />
         </div>
     }
 }
 
-fn heading(controller: &RunController, page: &PageState, puzzle: &PuzzleView) -> Html {
-    let ask = |run: &Session| {
-        let line = run.scenario().body.iter().find(|line| line.what.is_exercise())?;
-        bilingual(page.lang, line.what.shown_text()?).map(str::to_owned)
-    };
-    let colors = page.shown.history.read(|history| history.value_colors());
-    let tally = |kind| {
-        let class = classes!((puzzle.left.count(kind) == 0).then_some("is-spent"));
-        html! { <li {class}>{icon(Icon::Cross)}{edits_left(page.lang, &puzzle.left, kind)}</li> }
-    };
-    html! {
-        <div class="puzzle-head">
-            <h2 id="puzzle-goal" tabindex="-1">{authored_in_puzzle(&controller.read(ask).unwrap_or_default(), &colors)}</h2>
-            <ul class="puzzle-budget">{for puzzle.budget.kinds().map(tally)}</ul>
-        </div>
+impl Try {
+    fn words(&self) -> &'static PuzzleLabels {
+        PuzzleLabels::of(self.page.lang)
     }
-}
 
-fn rules(page: &PageState) -> Html {
-    let words = PuzzleLabels::of(page.lang);
-    let text = bilingual(page.lang, &page.shown.facts.about).unwrap_or(words.plain_rules);
-    html! {
-        <section class="dock puzzle-rules" id="dock" aria-label={words.rules}>
-            <b class="dock-name">{words.rules}</b><p tabindex="0">{authored_without_terms(text)}</p>
-        </section>
+    fn colors(&self) -> ValueColors {
+        self.page.shown.history.read(|history| history.value_colors())
     }
-}
 
-#[hook]
-fn use_flow(props: &PuzzleProps, outline: &Shared<Outline>, puzzle: &PuzzleView, coach: &Coach) -> Html {
-    let PuzzleProps { controller, page } = props;
-    let offer = page.offer();
-    let run = use_memo((outline.clone(), offer.changes_run), |(outline, changes_run)| {
-        let previewer = controller.read(Session::previewer).filter(|_| *changes_run).map(Shared::from);
-        with_future(outline, None).map(|run| FlowRun { previewer, ..run })
-    });
-    let on_request = use_callback(controller.clone(), |request, controller| {
-        if let Request::Edit(edit) = request {
-            controller.dispatch(WorkbenchAction::Edit(edit));
+    /// Present for a built-in puzzle.
+    fn screen(&self) -> Option<CourseScreen> {
+        self.page.screen.in_course()
+    }
+
+    /// The verdict waits until the edit has played forward.
+    fn shows_win(&self) -> bool {
+        self.coach.standing.is_won() && self.sweep.line.is_none()
+    }
+
+    /// Whether the puzzle has come as a link, so that the player may never have seen the site.
+    fn is_sent(&self) -> bool {
+        match self.screen() {
+            Some(_) => Link::is_sent(&self.page.opened.1),
+            None => self.page.embed.is_none() && self.page.editor.is_none() && !self.controller.is_authored(),
         }
-    });
-    let Some(run) = (*run).clone() else { return Html::default() };
-    let place = |edit: &Edit| match edit {
-        Edit::Add(tick, command) => Some((EditKind::victim(command)?, *tick)),
-        _ => None,
-    };
-    let message = |edit: &Edit| if let Edit::Drop(id) | Edit::Delay(id, _) = edit { Some(*id) } else { None };
-    let board = Board {
-        start: puzzle.start,
-        left: puzzle.left,
-        own_lines: puzzle.own_lines.clone().into(),
-        marked: coach.marked_edit().and_then(message).into_iter().collect(),
-        marked_place: coach.marked_edit().and_then(place),
-    };
-    let pending_edit = page.workbench.pending_edit.as_ref().map(|pending| pending.edit.clone());
-    html! {
-        <FlowPicture {run} view={page.shown.view.clone()} lang={page.lang} selection={None} clock={controller.clock()} {on_request}
-            offer={offer.flow} inquiry={page.workbench.inquiry.clone()} {pending_edit} {board} />
+    }
+
+    fn introduction(&self) -> Option<Html> {
+        let (words, view) = (self.words(), &self.page.shown.view);
+        let protocol = with_protocol!(view.protocol, P => P::short_title(self.page.lang));
+        let template = if view.protocol.keeps_log() { words.sent_log } else { words.sent_value };
+        let first = CourseScreen::puzzles().next()?;
+        self.is_sent().then(|| {
+            html! {
+                <p class="board-sent">
+                    <b>{words.sent}</b>{" "}{fill(template, &[("count", &view.node_count), ("protocol", &protocol)])}
+                    if self.screen() != Some(first) { {" "}<a href={first.href()}>{words.start_small}</a> }
+                </p>
+            }
+        })
+    }
+
+    /// The goal keeps its room beneath the cheer, so that the picture stays where it is.
+    fn heading(&self) -> Html {
+        let lang = self.page.lang;
+        let ask = |run: &Session| {
+            let line = run.scenario().body.iter().find(|line| line.what.is_exercise())?;
+            bilingual(lang, line.what.shown_text()?).map(str::to_owned)
+        };
+        let tally = |kind| {
+            let class = classes!((self.puzzle.left.count(kind) == 0).then_some("is-spent"));
+            html! { <li {class}>{icon(Icon::Cross)}{edits_left(lang, &self.puzzle.left, kind)}</li> }
+        };
+        let cheer = if self.puzzle.is_solved { &self.report.cheer } else { self.words().right };
+        html! {
+            <div class="board-aim">
+                <h2 id="puzzle-goal" tabindex="-1">{authored_in_puzzle(&self.controller.read(ask).unwrap_or_default(), &self.colors())}</h2>
+                <ul class="board-budget">{for self.puzzle.budget.kinds().map(tally)}</ul>
+                if self.shows_win() {
+                    <p class="board-cheer"><i>{icon(Icon::Check)}</i><span>{authored_in_puzzle(cheer, &self.colors())}</span></p>
+                }
+            </div>
+        }
+    }
+
+    fn rules(&self) -> Html {
+        let text = self.controller.read(|run| puzzles::rules(self.page.lang, run.scenario()).to_owned());
+        // A newcomer has not seen the first puzzles, which need no such words.
+        let reading = self.is_sent().then(|| {
+            let words = self.words();
+            html! { <><span class="if-upright">{words.time_down}</span><span class="if-level">{words.time_right}</span>{" "}</> }
+        });
+        html! { <>{reading}{authored_in_puzzle(&text, &self.colors())}</> }
+    }
+
+    /// Renders the steps of a try that has ended. The large picture explains a miss in one paragraph.
+    fn steps(&self) -> Option<Html> {
+        self.page.workbench.inquiry.chain()?;
+        if !self.is_large {
+            return Some(dock(&self.controller, &self.page));
+        }
+        let step = |text: &String| html! { <li><span>{authored_in_puzzle(text, &self.colors())}</span></li> };
+        self.puzzle.is_solved.then(|| html! { <ol class="board-steps">{for self.report.steps.iter().map(step)}</ol> })
     }
 }

@@ -1,12 +1,12 @@
 //! The screens of the course, with their addresses and their order.
 
-use paxos_presentation::course::puzzles::{PUZZLES, Puzzle};
+use paxos_presentation::course::puzzles::{ENDINGS, Ending, PUZZLES, Puzzle};
 use paxos_presentation::course::{
     Chapter, Lesson, LessonFlow, Level, Panel, Task, chapters, exercises, levels, puzzle, quiz,
 };
 use paxos_presentation::drawing::stage::scope::{StageScope, scope_of};
 use paxos_presentation::i18n::Lang;
-use paxos_presentation::i18n::course::CourseWords;
+use paxos_presentation::i18n::course::{CourseWords, PlaceWords};
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::practice::PracticeLink;
 use paxos_presentation::i18n::puzzles::PuzzleLink;
@@ -27,6 +27,8 @@ pub enum CourseScreen {
     /// An exercise for people who have had no lesson. It stands outside the course, and leads to its start.
     Dare(&'static Task),
     Puzzle(&'static Puzzle),
+    /// What follows the last puzzle of a protocol.
+    Ending(&'static Ending),
     /// The list of puzzles.
     Puzzles,
     /// A round of a chapter's practice cards.
@@ -90,7 +92,11 @@ impl CourseScreen {
         let optional = optional.chain(exercises().filter(|task| task.id == puzzle::ID).map(Self::Dare));
         let optional =
             optional.chain(Self::levels()).chain(Self::puzzles()).chain(chapters().iter().filter_map(Self::practice));
-        Self::main_route().chain(optional).chain([Self::Puzzles, Self::Contents, Self::Glossary])
+        Self::main_route().chain(optional).chain(ENDINGS.iter().map(Self::Ending)).chain([
+            Self::Puzzles,
+            Self::Contents,
+            Self::Glossary,
+        ])
     }
 
     /// Returns the name used in addresses and stored progress.
@@ -105,6 +111,7 @@ impl CourseScreen {
             Self::Practice(chapter) => format!("practice-{}", chapter.number),
             Self::Dare(_) => "puzzle".to_owned(),
             Self::Puzzle(puzzle) => format!("puzzle-{}", puzzle.id),
+            Self::Ending(ending) => format!("puzzles-{}", ending.group),
             Self::Puzzles => "puzzles".to_owned(),
             Self::QuizResult => "result".to_owned(),
             Self::Glossary => "glossary".to_owned(),
@@ -117,6 +124,23 @@ impl CourseScreen {
 
     pub fn href(self) -> String {
         if self == Self::Contents { format!("#{ADDRESS}") } else { format!("#{ADDRESS}/{}", self.id()) }
+    }
+
+    /// Returns the address at which *Learn* shows a chapter.
+    pub fn href_of_chapter(chapter: &Chapter) -> String {
+        format!("#{ADDRESS}/{}/{}", Self::Contents.id(), chapter.number)
+    }
+
+    /// Returns the number of the chapter that the screen belongs to. Puzzles and levels have none of their own.
+    pub fn chapter(self) -> Option<u8> {
+        match self {
+            Self::Lesson(chapter, _)
+            | Self::Exercise(chapter, _)
+            | Self::Placement(chapter, _)
+            | Self::Quiz(chapter, _) => Some(chapter.number),
+            Self::Summary(chapter) | Self::Practice(chapter) => Some(chapter.number),
+            _ => None,
+        }
     }
 
     pub fn is_address(fragment: &str) -> bool {
@@ -138,7 +162,14 @@ impl CourseScreen {
             Self::Placement(chapter, _) => Self::lessons(chapter).next().unwrap_or(Self::Contents),
             Self::Practice(chapter) => Self::Summary(chapter).next(),
             Self::Dare(_) => Self::main_route().next().unwrap_or(Self::Contents),
-            Self::Puzzle(_) => Self::puzzles().skip_while(is_other).nth(1).unwrap_or(Self::Puzzles),
+            Self::Puzzle(puzzle) => {
+                let rest = puzzle.ending().puzzles().map(Self::Puzzle).skip_while(is_other).nth(1);
+                rest.unwrap_or(Self::Ending(puzzle.ending()))
+            }
+            Self::Ending(ending) => Self::puzzles()
+                .nth(ending.last_number())
+                .or_else(|| Self::main_route().next())
+                .unwrap_or(Self::Contents),
             Self::Level(_) => Self::levels().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
             _ => Self::main_route().skip_while(is_other).nth(1).unwrap_or(Self::Contents),
         }
@@ -154,7 +185,7 @@ impl CourseScreen {
                 Some(task.text)
             }
             Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => None,
-            Self::Puzzles | Self::Practice(_) => None,
+            Self::Puzzles | Self::Ending(_) | Self::Practice(_) => None,
         }
     }
 
@@ -171,7 +202,7 @@ impl CourseScreen {
                 !matches!(panel, Panel::Why | Panel::Diagram) && chapter.lessons.last().is_some_and(is_shown)
             }
             Self::Exercise(_, task) => panel != Panel::Diagram || task.plays_by_itself(),
-            Self::Dare(_) | Self::Puzzle(_) | Self::Puzzles | Self::Practice(_) => false,
+            Self::Dare(_) | Self::Puzzle(_) | Self::Puzzles | Self::Ending(_) | Self::Practice(_) => false,
             Self::Contents | Self::Summary(_) | Self::QuizResult | Self::Glossary => false,
         }
     }
@@ -193,7 +224,8 @@ impl CourseScreen {
     pub fn title(self, lang: Lang) -> String {
         let words = CourseWords::of(lang);
         match self {
-            Self::Contents => words.contents.to_owned(),
+            Self::Contents => PlaceWords::of(lang).learn.to_owned(),
+            Self::Ending(ending) => ending.title.get(lang).to_owned(),
             Self::Summary(_) => words.summary.to_owned(),
             Self::QuizResult => words.result.to_owned(),
             Self::Glossary => words.glossary.to_owned(),
@@ -229,7 +261,7 @@ impl CourseScreen {
             }
             Self::Dare(_) => return Some(words.puzzle.to_owned()),
             Self::Puzzle(puzzle) => return Some(fill(PuzzleLink::of(lang).number, &[("number", &puzzle.number())])),
-            Self::Contents | Self::QuizResult | Self::Glossary | Self::Puzzles => return None,
+            Self::Contents | Self::QuizResult | Self::Glossary | Self::Puzzles | Self::Ending(_) => return None,
         };
         Some(fill(text, &[("chapter", &chapter.number), ("number", &(index + 1)), ("count", &quiz().count())]))
     }

@@ -50,6 +50,8 @@ pub(super) struct Route {
     /// The revision of the run that was saved last.
     saved_revision: u64,
     saved_draft: Option<Draft>,
+    /// The run and its version when saving was last considered.
+    seen_history: (u32, u32),
     pub stuck: StuckCode,
     /// Whether the user was already told that saving fails.
     has_warned: bool,
@@ -57,7 +59,15 @@ pub(super) struct Route {
 
 impl Route {
     fn new(entry: TabEntry, stuck: StuckCode, is_embedded: bool) -> Self {
-        Self { is_embedded, entry, saved_revision: 0, saved_draft: None, stuck, has_warned: false }
+        Self {
+            is_embedded,
+            entry,
+            saved_revision: 0,
+            saved_draft: None,
+            seen_history: (0, 0),
+            stuck,
+            has_warned: false,
+        }
     }
 }
 

@@ -10,7 +10,7 @@
 //! The URL can also name a screen of the course, so links, reloads and the Back button work there as on any site.
 
 use super::writing::open_unless_stuck;
-use super::{CourseScreen, Route, Screen};
+use super::{CourseScreen, Link, Route, Screen};
 use crate::page::state::embed::Stretch;
 use crate::page::state::run::{OpenRun, RefreshCause};
 use crate::page::state::storage::progress::ProgressChange;
@@ -151,7 +151,10 @@ impl AppState {
 
     /// Shows a screen of the course. A run opens at its first caption, or where this history entry left it.
     fn show_course_screen(&mut self, screen: CourseScreen, saved: Option<TabRun>) {
-        self.store(StoreRequest::Progress(ProgressChange::Visit(screen)));
+        // A lesson's puzzle is a detour, after which the lessons go on.
+        if !Link::is_from_lesson(self.route.entry.link.as_deref().unwrap_or_default()) {
+            self.store(StoreRequest::Progress(ProgressChange::Visit(screen)));
+        }
         self.open_screen();
         let Some(scenario) = screen.scenario() else {
             self.pause();
@@ -206,7 +209,7 @@ impl AppState {
     }
 }
 
-/// The arrows of the welcome screen lead to addresses such as `course/puzzle-green-wins/n1-n2-accept`.
+/// A released address can name a first drop, as in `course/puzzle-green-wins/n1-n2-accept`.
 fn with_drop_of_address(puzzle: Session, fragment: &str) -> Session {
     let words: Vec<_> = fragment.split('/').nth(2).unwrap_or_default().split('-').collect();
     let [from, to, kind] = words[..] else { return puzzle };

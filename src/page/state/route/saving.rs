@@ -11,9 +11,11 @@ use paxos_session::{LinkOptions, part};
 const SAVE_DELAY_MILLISECONDS: f64 = 400.0;
 
 impl AppState {
-    /// During playback, saving waits until playback stops or the user leaves.
+    /// During playback, only a new run or a command is saved. The cursor waits until playback stops or the user leaves.
     pub(in crate::page::state) fn save_soon(&mut self) {
-        if !self.page.playing && (self.page.shown.revision > 0 || self.needs_saving()) {
+        let history = (self.page.shown.facts.run, self.page.shown.status.history_version);
+        let is_news = std::mem::replace(&mut self.route.seen_history, history) != history;
+        if (is_news || !self.page.playing) && (self.page.shown.revision > 0 || self.needs_saving()) {
             self.emit(PageEffect::StartTimer(Timer::Save, SAVE_DELAY_MILLISECONDS));
         }
     }

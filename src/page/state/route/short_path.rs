@@ -25,6 +25,9 @@ impl ShortPath {
 /// Ends the address of a puzzle that a lesson has led to. Next then leads back into the course.
 const AFTER_LESSON: &str = "lesson";
 
+/// Ends the address of a puzzle that somebody has sent. The page then says what this is.
+const SENT: &str = "sent";
+
 /// A screen, and the path that leads on from it.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Link {
@@ -40,7 +43,7 @@ impl Link {
     /// Returns where Next leads from a screen that this fragment has opened.
     pub fn after(screen: CourseScreen, fragment: &str) -> Self {
         if let CourseScreen::Puzzle(puzzle) = screen
-            && fragment.split('/').nth(2) == Some(AFTER_LESSON)
+            && Self::is_from_lesson(fragment)
             && let Some(lesson) = CourseScreen::from_id(puzzle.lesson().id)
         {
             return Self::to(lesson.next());
@@ -51,6 +54,18 @@ impl Link {
             Some(_) => rest.next().unwrap_or(Self::to(CourseScreen::Contents)),
             None => Self::to(screen.next()),
         }
+    }
+
+    pub fn is_from_lesson(fragment: &str) -> bool {
+        fragment.split('/').nth(2) == Some(AFTER_LESSON)
+    }
+
+    pub fn is_sent(fragment: &str) -> bool {
+        fragment.split('/').nth(2) == Some(SENT)
+    }
+
+    pub fn fragment_for_friend(puzzle: CourseScreen) -> String {
+        format!("{}/{SENT}", &puzzle.href()[1..])
     }
 
     pub fn href_from_lesson(puzzle: CourseScreen) -> String {
@@ -86,6 +101,13 @@ mod tests {
     fn next_leads_from_a_lessons_puzzle_back_into_the_course() {
         assert_eq!(next("#course/puzzle-green-wins/lesson"), "#course/two-reports");
         assert_eq!(next("#course/puzzle-green-wins"), "#course/puzzle-nobody-knows");
+    }
+
+    #[test]
+    fn the_puzzles_of_each_protocol_have_an_ending() {
+        assert_eq!(next("#course/puzzle-broken-promise"), "#course/puzzles-1");
+        assert_eq!(next("#course/puzzles-1"), "#course/puzzle-split-vote");
+        assert_eq!(next("#course/puzzles-3"), "#course/two-answers");
     }
 
     #[test]

@@ -8,11 +8,11 @@
 
 use super::{Area, Storage, StorageError};
 use crate::page::state::route::CourseScreen;
-use paxos_presentation::course::lessons;
 use paxos_presentation::course::practice::{Rule, Standing};
+use paxos_presentation::course::{chapters, lessons};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `shell.js` also looks for an `at` line under this key, and for the next key.
+/// `shell.js` also looks for this key and the next one, and `front.js` adds the first puzzle's line.
 const KEY: &str = "paxos-course-1";
 /// The names of the finished steps of [`PATH`](paxos_session::scenario::PATH), which preceded the course. It is only
 /// read.
@@ -141,7 +141,7 @@ impl Progress {
                 | CourseScreen::Glossary
                 | CourseScreen::Placement(..)
                 | CourseScreen::Dare(_)
-                | CourseScreen::Puzzle(_)
+                | CourseScreen::Ending(_)
                 | CourseScreen::Puzzles
                 | CourseScreen::Practice(_),
             ) => {}
@@ -161,13 +161,19 @@ impl Progress {
         }
     }
 
-    /// Returns the first unfinished screen, starting from the one visited last.
+    /// Returns the first unfinished screen, starting from the one visited last. It keeps to that screen's column of
+    /// *Learn*: puzzles, lessons or levels. A newcomer starts with the puzzles.
     pub fn resume(&self) -> CourseScreen {
-        let start = self.last.as_deref().and_then(CourseScreen::from_id).or_else(|| CourseScreen::main_route().next());
+        let has_lesson = CourseScreen::main_route().any(|screen| self.is_done(screen));
+        let first = if has_lesson { CourseScreen::main_route().next() } else { CourseScreen::puzzles().next() };
+        let start = self.last.as_deref().and_then(CourseScreen::from_id).or(first);
         let onward = std::iter::successors(start, |screen| Some(screen.next()));
-        onward
-            .take_while(|screen| *screen != CourseScreen::Contents)
-            .find(|screen| !self.is_done(*screen))
+        let onward = onward.take_while(|screen| *screen != CourseScreen::Contents);
+        let mut all = onward
+            .chain(CourseScreen::puzzles())
+            .chain(chapters().iter().flat_map(CourseScreen::lessons))
+            .chain(CourseScreen::levels());
+        all.find(|screen| !self.is_done(*screen) && !matches!(screen, CourseScreen::Ending(_)))
             .unwrap_or(CourseScreen::Contents)
     }
 }
@@ -183,6 +189,20 @@ mod tests {
         let progress = Progress::read("", "no-quorum {\"odd\": 1} first-run");
         assert_eq!(progress.text(), "done two-answers\ndone two-of-three\n");
         assert_eq!(progress.resume().id(), "first-value-wins");
+    }
+
+    #[test]
+    fn going_on_keeps_to_the_column_that_was_used_last() {
+        for (text, next) in [
+            ("", "puzzle-two-to-one"),
+            ("done puzzle-two-to-one", "puzzle-too-late"),
+            ("done puzzle-broken-promise\nat puzzle-broken-promise", "puzzle-split-vote"),
+            ("done puzzle-too-late\ndone gap\nat gap", "two-leaders"),
+            ("done level-01-majority\nat level-01-majority", "level-02-promise"),
+            ("done level-22-everything\nat level-22-everything", "puzzle-two-to-one"),
+        ] {
+            assert_eq!(Progress::read(text, "").resume().id(), next, "{text}");
+        }
     }
 
     #[test]

@@ -38,7 +38,7 @@ impl Tab {
 #[test]
 fn code_opens_an_example_and_the_stage_follows_it() {
     let mut tab = Tab::coding();
-    assert!(tab.editor().shows_code && tab.title() == "Write your own node");
+    assert!(tab.editor().shows_code && tab.title() == "Write your own server");
     tab.type_code(DECIDES);
     tab.send(PlaybackAction::Step);
     assert!(tab.view().nodes[0].custom().is_some_and(|state| state.decided.is_some()));

@@ -115,7 +115,7 @@ fn the_layout_survives_a_reload_and_another_run_replaces_it() {
     tab.reload();
     assert_eq!(&*tab.editor().text, TEXT);
     tab.send(RunAction::Open(Box::new(paxos_session::Session::new(paxos_session::scenario::first_scenario()))));
-    assert!(tab.editor().text.contains("Three nodes agree") && !tab.editor().text.contains('#'));
+    assert!(tab.editor().text.contains("Three servers agree") && !tab.editor().text.contains('#'));
 }
 
 #[test]

@@ -24,11 +24,11 @@ fn exercise(tab: &Tab) -> ExerciseView {
 }
 
 #[test]
-fn the_course_starts_at_its_first_lesson_after_the_puzzle() {
+fn the_first_lesson_follows_the_opening_puzzle_of_old_links() {
     let mut tab = Tab::open("#course/puzzle");
     tab.send(ExerciseAction::Solved);
     assert_eq!(tab.store.progress().text(), "done puzzle\n");
-    assert_eq!([tab.store.progress().resume(), course_screen("puzzle").next()], [course_screen("two-answers"); 2]);
+    assert_eq!(course_screen("puzzle").next(), course_screen("two-answers"));
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_puzzle_takes_the_drop_of_its_address_once() {
     let mut tab = Tab::open("#course/puzzle-green-wins/n1-n2-accept");
     assert!(is_solved(&tab));
     tab.send(ExerciseAction::Solved);
-    assert_eq!(tab.store.progress().text(), "done puzzle-green-wins\n");
+    assert_eq!(tab.store.progress().text(), "done puzzle-green-wins\nat puzzle-green-wins\n");
     tab.send(ExerciseAction::Retry);
     tab.idle();
     tab.reload();

@@ -131,5 +131,5 @@ fn back_cancels_an_address_that_waits() {
     tab.go(&fragment(RAFT));
     tab.back();
     tab.go_online();
-    assert_eq!(tab.title(), "Three nodes agree");
+    assert_eq!(tab.title(), "Three servers agree");
 }

@@ -19,7 +19,7 @@ fn each_tab_shows_the_welcome_screen_until_the_user_leaves_it() {
     assert_eq!(tab.page().screen, Screen::Welcome);
     tab.send(RouteAction::ShowRun);
     tab.reload();
-    assert_eq!((tab.page().screen, tab.title()), (Screen::Playground, "Three nodes agree"));
+    assert_eq!((tab.page().screen, tab.title()), (Screen::Playground, "Three servers agree"));
     assert_eq!(tab.new_tab("").page().screen, Screen::Welcome);
 }
 
@@ -165,7 +165,7 @@ fn the_previous_run_comes_back_at_its_moment() {
     tab.idle();
     assert!(tab.is_stage_focused);
     tab.send(RunAction::BackToPrevious);
-    assert_eq!((tab.title(), &*tab.moment(), tab.notice()), ("Three nodes agree", "41+1", Some(&Notice::Opened)));
+    assert_eq!((tab.title(), &*tab.moment(), tab.notice()), ("Three servers agree", "41+1", Some(&Notice::Opened)));
     tab.send(RunAction::BackToPrevious);
     tab.send(PlaybackAction::Step);
     tab.idle();
@@ -191,7 +191,7 @@ fn back_and_forward_walk_through_the_examples_however_fast_they_were_opened() {
     tab.back();
     assert_eq!(tab.title(), titles[0]);
     tab.back();
-    assert_eq!((tab.title(), &*tab.down()), ("Three nodes agree", "n3"));
+    assert_eq!((tab.title(), &*tab.down()), ("Three servers agree", "n3"));
     tab.forward();
     tab.forward();
     tab.idle();

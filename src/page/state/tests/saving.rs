@@ -24,7 +24,7 @@ fn a_reload_right_after_a_command_keeps_the_state_the_moment_and_the_branches() 
     tab.step_to("41+1");
     tab.command("crash n2");
     tab.reload();
-    assert_eq!((&*tab.down(), &*tab.moment(), tab.title()), ("n2", "41+2", "Three nodes agree"));
+    assert_eq!((&*tab.down(), &*tab.moment(), tab.title()), ("n2", "41+2", "Three servers agree"));
     assert_eq!(tab.view().nodes[1].disk_promised.map(|ballot| ballot.to_string()).as_deref(), Some("1.n1"));
     assert_eq!((tab.view().branch, tab.view().branches.len()), (1, 2));
     assert_eq!(tab.view().undo, Some(tab.move_of("crash n2").1));
@@ -160,7 +160,7 @@ fn without_storage_progress_lasts_until_the_next_reload() {
     tab.go("#course");
     assert_eq!(tab.store.progress().resume(), course_screen("gap"));
     tab.reload();
-    assert_eq!(tab.store.progress().resume(), course_screen("two-answers"));
+    assert_eq!(tab.store.progress().resume(), course_screen("puzzle-two-to-one"));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_saved_run_that_fails_to_open_is_reported_once_and_stays_listed() {
     tab.reload();
     tab.close_link_dialog();
     tab.reload();
-    assert_eq!((tab.title(), &tab.page().dialog), ("Three nodes agree", &None));
+    assert_eq!((tab.title(), &tab.page().dialog), ("Three servers agree", &None));
     assert_eq!(tab.store.other_runs(0).iter().map(|run| &*run.link).collect::<Vec<_>>(), ["p1.broken"]);
 }
 
@@ -205,7 +205,7 @@ fn a_run_of_the_course_is_kept_only_in_its_tab() {
     tab.command("fire n2");
     tab.reload();
     assert_eq!((tab.view().undo.clone(), &*tab.fragment()), (Some(tab.move_of("fire n2").1), "#course/ex-go-on"));
-    assert_eq!(tab.new_tab("").title(), "Three nodes agree");
+    assert_eq!(tab.new_tab("").title(), "Three servers agree");
 }
 
 #[test]

@@ -64,7 +64,7 @@ pub fn level_chapters() -> [LevelChapter; 2] {
     [
         LevelChapter {
             number: 8,
-            title: Translated { en: "Write your own node", zh: "自己写节点" },
+            title: Translated { en: "Write your own server", zh: "自己写服务器" },
             summary: Translated {
                 en: "Repair and write Paxos and an election in JavaScript, and watch your version fail. You need only chapter 1.",
                 zh: "用 JavaScript 修补并编写 Paxos 和选举，再看看你的版本如何出错。只需先学完第 1 章。",
@@ -74,7 +74,7 @@ pub fn level_chapters() -> [LevelChapter; 2] {
         },
         LevelChapter {
             number: 9,
-            title: Translated { en: "The Raft lab", zh: "Raft 实验" },
+            title: Translated { en: "Write your own Raft", zh: "自己写 Raft" },
             summary: Translated {
                 en: "Repair a log and a key-value store, then write both from an empty file. You need chapter 3 and level 10.",
                 zh: "先修补日志和键值存储，再从空文件把两者写出来。需要先完成第 3 章和第 10 关。",
@@ -215,7 +215,7 @@ const LEVELS: &[Level] = levels![
             | "跟随者接受最后一条 `append` 时，对比它和领导者的日志：到 `prevIndex` 为止，两者相同吗？",
             "Two leaders can put different entries at one index. The message has a field that tells them apart, but the follower never uses it."
             | "两个领导者可能在同一个索引处放入不同的条目。消息里有个字段能区分它们，跟随者却从来没用过。",
-            "Reject the message if `termAt(node.disk.log, prevIndex) !== prevTerm`."
+            "Refuse the message if `termAt(node.disk.log, prevIndex) !== prevTerm`."
             | "如果 `termAt(node.disk.log, prevIndex) !== prevTerm`，就拒绝这条消息。",
         ];
     "level-13-catch-up", lesson: "log-repair", start: "function onReject(",
@@ -224,8 +224,8 @@ const LEVELS: &[Level] = levels![
         hints: [
             "Look at `becomeLeader`. What does a new leader assume about its followers’ logs?"
             | "看看 `becomeLeader`：新领导者对跟随者的日志作了什么假设？",
-            "A `reject` says that the follower lacks the leader’s entry at `prevIndex`, so the next `append` must start earlier. Remember that a `reject` can arrive twice."
-            | "`reject` 表示跟随者没有领导者在 `prevIndex` 处的条目，所以下一条 `append` 要从更早的位置开始。别忘了，`reject` 可能重复送达。",
+            "A `refuse` says that the follower lacks the leader’s entry at `prevIndex`, so the next `append` must start earlier. Remember that a `refuse` can arrive twice."
+            | "`refuse` 表示跟随者没有领导者在 `prevIndex` 处的条目，所以下一条 `append` 要从更早的位置开始。别忘了，`refuse` 可能重复送达。",
             "Return unless `prevIndex === node.memory.nextIndex[from] - 1`. Then set `nextIndex[from]` to `prevIndex`, and call `sendAppend(node, from)`."
             | "如果 `prevIndex !== node.memory.nextIndex[from] - 1` 就返回；否则把 `nextIndex[from]` 设为 `prevIndex`，再调用 `sendAppend(node, from)`。",
         ];
@@ -281,7 +281,7 @@ const LEVELS: &[Level] = levels![
             | "先写没有故障的情况：领导者保存并发送条目，跟随者保存并确认，领导者提交。跟随者怎样得知条目已经提交？",
             "An `append` needs the entries from `nextIndex[to]` on, the index and term of the entry before them, and the leader’s `commitIndex`. Levels 12 to 17 each show one rule that you need."
             | "`append` 要带上从 `nextIndex[to]` 开始的条目、前一个条目的索引和任期，以及领导者的 `commitIndex`。第 12 到 17 关各讲了一条你需要的规则。",
-            "The follower rejects if its term at `prevIndex` differs, and the leader then lowers `nextIndex`. Otherwise it saves what is new, acknowledges `prevIndex + entries.length`, and commits no further than that. The leader raises `matchIndex`, and commits an entry of its own term once a majority has it."
+            "The follower refuses if its term at `prevIndex` differs, and the leader then lowers `nextIndex`. Otherwise it saves what is new, acknowledges `prevIndex + entries.length`, and commits no further than that. The leader raises `matchIndex`, and commits an entry of its own term once a majority has it."
             | "`prevIndex` 处的任期不同，跟随者就拒绝，领导者随即调低 `nextIndex`；否则跟随者保存新条目，确认 `prevIndex + entries.length`，提交也不超过这个位置。领导者调高 `matchIndex`，等多数派都有了本任期的条目就提交它。",
         ];
     "level-19-answer", lesson: "linearizable", start: "function onRequest(",

@@ -3,7 +3,11 @@
 //! A text has the rules as its `about`, and the takeaway as its `because`. It has no solution, because the page
 //! searches for one. `tests/puzzles.rs` proves each budget.
 
-use super::{Lesson, lessons};
+mod endings;
+
+pub use endings::{ENDINGS, Ending, Takeaway};
+
+use super::{Lesson, Translated, lessons};
 use paxos_session::part;
 
 #[derive(PartialEq, Eq, Debug)]
@@ -12,13 +16,16 @@ pub struct Puzzle {
     pub id: &'static str,
     /// The puzzles of one protocol have the same number.
     pub group: u8,
+    /// The one term that the puzzle introduces. Its rule marks it, and no earlier puzzle of the group uses it.
+    pub term: Translated,
     lesson: &'static str,
 }
 
-/// Lists each group's puzzles, each with the id of its lesson.
+/// Lists each group's puzzles, each with its term and the id of its lesson.
 macro_rules! puzzles {
-    ($($group:literal { $($id:literal: $lesson:literal,)* })*) => {
-        pub const PUZZLES: &[Puzzle] = &[$($(Puzzle { id: $id, group: $group, lesson: $lesson },)*)*];
+    ($($group:literal { $($id:literal, $en:literal | $zh:literal, $lesson:literal;)* })*) => {
+        pub const PUZZLES: &[Puzzle] =
+            &[$($(Puzzle { id: $id, group: $group, term: Translated { en: $en, zh: $zh }, lesson: $lesson },)*)*];
 
         /// The texts stand apart, so that the course can list the puzzles without downloading them.
         fn text_of(id: &str) -> &'static str {
@@ -32,29 +39,32 @@ macro_rules! puzzles {
 
 puzzles! {
     1 {
-        "green-wins": "second-proposer",
-        "nobody-knows": "two-of-three",
-        "change-of-mind": "second-proposer",
-        "lone-vote": "two-reports",
-        "overturn": "after-a-crash",
-        "blank-disk": "dead-disk",
-        "broken-promise": "kept-promise",
-        "two-of-three": "two-reports",
+        "two-to-one", "vote" | "投票", "two-of-three";
+        "too-late", "promise" | "承诺", "second-proposer";
+        "higher-ballot", "ballot" | "提案编号", "second-proposer";
+        "green-wins", "majority" | "多数派", "second-proposer";
+        "nobody-knows", "chosen" | "选定", "two-of-three";
+        "change-of-mind", "proposer" | "提案者", "second-proposer";
+        "lone-vote", "prepare" | "准备", "two-reports";
+        "two-of-three", "accept" | "接受", "two-reports";
+        "blank-disk", "disk" | "磁盘", "dead-disk";
+        "overturn", "quorum" | "法定人数", "after-a-crash";
+        "broken-promise", "safety" | "安全性", "kept-promise";
     }
     2 {
-        "split-vote": "one-vote",
-        "two-leaders": "new-term",
-        "one-term": "one-vote",
-        "longest-log": "who-may-lead",
-        "one-message": "three-copies",
-        "stale-read": "linearizable",
-        "figure-8": "old-command",
+        "split-vote", "candidate" | "候选者", "one-vote";
+        "two-leaders", "term" | "任期", "new-term";
+        "one-term", "election safety" | "选举安全性", "one-vote";
+        "longest-log", "log" | "日志", "who-may-lead";
+        "figure-8", "commit" | "提交", "old-command";
+        "one-message", "no-op" | "空操作", "three-copies";
+        "stale-read", "stale read" | "过时读取", "linearizable";
     }
     3 {
-        "same-error": "connection-loss",
-        "back-in-time": "read-after-write",
-        "two-holders": "sleeping-holder",
-        "newest-history": "next-leader",
+        "newest-history", "history" | "历史", "next-leader";
+        "back-in-time", "znode" | "znode", "read-after-write";
+        "same-error", "ConnectionLoss" | "ConnectionLoss", "connection-loss";
+        "two-holders", "session" | "会话", "sleeping-holder";
     }
 }
 
@@ -63,14 +73,22 @@ impl Puzzle {
         part::puzzles(|| text_of(self.id))
     }
 
-    /// The search has its own copy of the texts, so that it needs none of a puzzle's code.
-    pub(super) fn searched_text(&self) -> &'static str {
+    /// *Learn* and its search have their own copy of the texts, so that they need none of a puzzle's code.
+    pub fn searched_text(&self) -> &'static str {
         text_of(self.id)
     }
 
     /// Returns the lesson that teaches the same point.
     pub fn lesson(&self) -> &'static Lesson {
         lessons().find(|lesson| lesson.id == self.lesson).expect("each puzzle names a lesson")
+    }
+
+    pub fn named(id: &str) -> Option<&'static Self> {
+        PUZZLES.iter().find(|puzzle| puzzle.id == id)
+    }
+
+    pub fn ending(&self) -> &'static Ending {
+        &ENDINGS[usize::from(self.group) - 1]
     }
 
     /// Returns the puzzle's number, from 1.

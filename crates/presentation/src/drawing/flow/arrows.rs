@@ -62,7 +62,7 @@ pub struct Arrow {
     pub fate: Fate,
     /// The tick at which it arrives, or would have.
     pub due_tick: u64,
-    /// The ticks that `delay` has added.
+    /// The ticks that `delay` has added. A puzzle's own delay only makes the message slow.
     pub delay_ticks: u32,
     /// The line that drops or delays it.
     pub line: Option<usize>,
@@ -105,7 +105,7 @@ impl Arrow {
 
     /// Returns the message's name, such as `accept blue`.
     pub fn title(&self) -> String {
-        format!("{} {}", self.words.plain, self.words.bold).trim_end().to_owned()
+        format!("{} {}", self.words.plain, self.words.bold).trim().to_owned()
     }
 }
 
@@ -131,8 +131,13 @@ pub(super) fn arrows(
     let maker = ArrowMaker { chart, history, events, edits: &edits, options, entries };
     let is_shown = |id: &u32| sample.has(*id) && !history.hides_message(*id) || maker.edits_of(*id).next().is_some();
     let traces = ids.into_iter().filter(is_shown).filter_map(|id| Some((id, history.message(id)?)));
+    // A message that arrives in the first tick of a puzzle belongs to what came before.
+    let is_over = |trace: &TraceView| {
+        let arrives_at_once = trace.end.as_ref().is_some_and(|end| end.moment.tick == chart.ticks[1]);
+        options.own_lines.is_some() && trace.sent_by < chart.events.start && arrives_at_once
+    };
     traces
-        .filter(|(_, trace)| !history.hidden().has_message(&trace.name))
+        .filter(|(_, trace)| !history.hidden().has_message(&trace.name) && !is_over(trace))
         .map(|(id, it)| maker.arrow(id, &it))
         .collect()
 }
@@ -163,7 +168,8 @@ impl ArrowMaker<'_> {
         let name = trace.name;
         let sent = chart.step_of(trace.sent_by).unwrap_or(0);
         let sender = sent.checked_sub(1).map(|index| &*self.events[index]);
-        let is_given = self.edits_of(id).any(|it| self.options.is_given(it.line));
+        let own_edits = || self.edits_of(id).filter(|it| !self.options.is_given(it.line));
+        let is_given = !own_edits().any(|it| it.drops(id)) && self.options.own_lines.is_some();
         let fate = match self.fate(trace) {
             Fate::Lost { step, cause: LossCause::ByHand, part } if is_given => {
                 Fate::Lost { step, cause: LossCause::Network, part }
@@ -173,10 +179,9 @@ impl ArrowMaker<'_> {
         let is_reply = self.is_reply(trace, sender);
         let arrival = trace.end.as_ref().filter(|end| end.lost.is_none());
         let arrival = arrival.filter(|_| fate != Fate::Open || !self.options.hides_rest);
-        let edit = self
-            .edits_of(id)
-            .find(|it| it.drops(id))
-            .or_else(|| self.edits_of(id).find(|it| it.delay_of(id).is_some()));
+        let edit = own_edits().find(|it| it.drops(id)).or_else(|| own_edits().find(|it| it.delay_of(id).is_some()));
+        let given_delay: u32 =
+            self.edits_of(id).filter(|it| self.options.is_given(it.line)).filter_map(|it| it.delay_of(id)).sum();
         let is_asked =
             sender.is_some_and(|event| matches!(event.what, EventKind::Proposed(_))) && name.from.is_client();
         let mut arrow = Arrow {
@@ -184,8 +189,8 @@ impl ArrowMaker<'_> {
             name,
             weight: Weight::Routine,
             fate,
-            due_tick: arrival.map_or(trace.first_due_tick, |end| end.moment.tick),
-            delay_ticks: self.edits_of(id).filter_map(|it| it.delay_of(id)).sum(),
+            due_tick: arrival.map_or(trace.first_due_tick + u64::from(given_delay), |end| end.moment.tick),
+            delay_ticks: own_edits().filter_map(|it| it.delay_of(id)).sum(),
             line: edit.map(|it| it.line),
             is_reply,
             has_flag: !is_reply && !is_asked && !trace.copy && sender.is_some(),

@@ -1,4 +1,4 @@
-//! Paints a chain in full colour, with its numbers. The page greys the rest of the picture beneath it.
+//! Paints a chain in full colour, with its numbers. If the user has asked why, the page fades the picture beneath it.
 
 use super::arrows::{Arrow, Weight};
 use super::layout::{CROSS_RADIUS, Item, ItemKind, Layout};
@@ -27,14 +27,17 @@ fn is_about_cut(fact: &Fact) -> bool {
 impl Layout {
     /// Returns the layers of a chain, from back to front. The link with the index `pointed` gets a ring.
     pub fn chain(&self, chain: &Chain, pointed: Option<usize>) -> [Figure; 3] {
-        let mut painter = Painter::whole(self);
+        let mut painter = Painter { is_bold: true, ..Painter::whole(self) };
         let mut overlay = Overlay::at_end(self);
         let arrows = chain.links.iter().flat_map(|link| &link.messages).filter_map(|id| self.chart.arrow_index(*id));
         for index in arrows {
             let arrow = Arrow { weight: Weight::Request, ..self.chart.arrows[index].clone() };
             painter.arrow(&arrow, &self.ways[index], false);
-            overlay.edit_of(&arrow, &self.ways[index]);
             self.tags.iter().filter(|tag| self.names(tag, &arrow)).for_each(|tag| overlay.tag(tag));
+        }
+        // An edit never fades.
+        for (arrow, way) in self.chart.arrows.iter().zip(&self.ways).filter(|(arrow, _)| !arrow.is_folded) {
+            overlay.edit_of(arrow, way);
         }
         let steps = chain.links.iter().map(|link| &link.step).chain([&chain.outcome]);
         let cuts = chain.links.iter().filter(|link| is_about_cut(&link.step.fact));
@@ -67,7 +70,7 @@ impl Layout {
         }
         self.paint_znodes(&mut painter.sheet);
         self.paint_standstill(&chain.outcome, &mut overlay.sheet);
-        [painter.sheet.figure(), overlay.sheet.figure(), self.numbers(chain, pointed)]
+        [painter.sheet.figure(), overlay.sheet.figure(), number_discs(&self.number_places(chain), pointed)]
     }
 
     /// Whether a label names this arrow, or the fan that it belongs to.
@@ -120,7 +123,7 @@ impl Layout {
         let text = match value {
             Some(value) => {
                 let template = if self.chart.protocol.keeps_log() { committed } else { chosen };
-                fill(template, &[("value", &value_name(value, self.chart.lang))])
+                fill(&self.chart.plainly(template), &[("value", &value_name(value, self.chart.lang))])
             }
             None => fill(won, &[("node", &node_list(self.chart.lang, &ghost.nodes))]),
         };
@@ -189,20 +192,19 @@ impl Layout {
         let offsets = [0.0, -outside, outside, -outside - apart, outside + apart];
         offsets.map(|by| frame.point(along, frame.lanes[lane] + by)).into()
     }
+}
 
-    fn numbers(&self, chain: &Chain, pointed: Option<usize>) -> Figure {
-        let mut sheet = Sheet::default();
-        for (index, place) in self.number_places(chain).into_iter().enumerate() {
-            let Some(at) = place else { continue };
-            if pointed == Some(index) {
-                sheet.add(Depth::Labels, Brush::solid(Paint::Marker), None, &circle(at, NUMBER_RADIUS + 6.0));
-            }
-            let disc = Brush::shape(Paint::Ink, Paint::Panel, 1.5).named("flow-number");
-            sheet.add(Depth::Signs, disc, None, &circle(at, NUMBER_RADIUS));
-            sheet
-                .texts
-                .push(StageText::new(at, (index + 1).to_string(), 12.0, Emphasis::Strong).painted(Paint::OnFill));
+/// Paints a chain's numbers at their places. The one with the index `pointed` gets a ring.
+pub(super) fn number_discs(places: &[Option<Point>], pointed: Option<usize>) -> Figure {
+    let mut sheet = Sheet::default();
+    for (index, place) in places.iter().enumerate() {
+        let Some(at) = *place else { continue };
+        if pointed == Some(index) {
+            sheet.add(Depth::Labels, Brush::solid(Paint::Marker), None, &circle(at, NUMBER_RADIUS + 6.0));
         }
-        sheet.figure()
+        let disc = Brush::shape(Paint::Ink, Paint::Panel, 1.5).named("flow-number");
+        sheet.add(Depth::Signs, disc, None, &circle(at, NUMBER_RADIUS));
+        sheet.texts.push(StageText::new(at, (index + 1).to_string(), 12.0, Emphasis::Strong).painted(Paint::OnFill));
     }
+    sheet.figure()
 }

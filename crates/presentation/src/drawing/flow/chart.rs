@@ -13,11 +13,12 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::{command_name, condensed, node_list};
-use paxos_engine::node::{NodeId, Slot, Value};
+use paxos_engine::node::{Kind, NodeId, Slot, Value};
 use paxos_engine::sim::Command;
 use paxos_engine::specs::ProtocolName;
 use paxos_session::history::commands::RunCommand;
 use paxos_session::history::value_colors::ValueColors;
+use paxos_session::scenario::{PlainTerms, Term};
 use paxos_session::why::Chain;
 use paxos_session::{EventKind, EventView, RunHistory, View};
 use std::ops::Range;
@@ -62,6 +63,8 @@ pub struct ChartOptions {
     pub has_grips: bool,
     /// In a puzzle, the user's lines. All others are given, so their losses look like those of the network.
     pub own_lines: Option<Rc<[usize]>>,
+    /// Whether the chart is for the large picture, whose ribbons also say what a server wants.
+    pub(super) is_large: bool,
     protocol: ProtocolName,
     /// Clients come first, because their requests start everything.
     lanes: Vec<NodeId>,
@@ -83,6 +86,7 @@ impl ChartOptions {
             story: Vec::new(),
             has_grips: false,
             own_lines: None,
+            is_large: false,
             protocol: view.protocol,
             lanes,
             is_manual: view.manual,
@@ -159,6 +163,9 @@ pub struct Chart {
     pub(super) protocol: ProtocolName,
     pub(super) is_manual: bool,
     pub(super) colors: ValueColors,
+    pub(super) plain_terms: PlainTerms,
+    /// Whether the ribbons say what a server does, and not what it has stored.
+    pub(super) has_plain_ribbons: bool,
     pub lanes: Vec<NodeId>,
     pub events: Range<usize>,
     /// The tick of each step.
@@ -190,12 +197,19 @@ impl Chart {
         let first = options.events.start.max(set_up.min(options.events.end));
         let events: Vec<Rc<EventView>> = (first..options.events.end).map_while(|index| history.event(index)).collect();
         let start = first.checked_sub(1).and_then(|before| moments.get(before)).map_or(0, |moment| moment.tick);
+        // A puzzle begins with its first event.
+        let start =
+            events.first().filter(|_| options.own_lines.is_some() && first > 0).map_or(start, |it| it.moment.tick);
         let mut ticks: Vec<u64> = [start].into_iter().chain(events.iter().map(|event| event.moment.tick)).collect();
         ticks.push(options.end_tick.max(ticks[events.len()]));
         let is_key = vec![options.is_manual; ticks.len()];
         let charted = first..first + events.len();
         let mut chart = Self { colors: history.value_colors(), events: charted, is_key, ticks, ..Self::empty(options) };
         chart.lanes.retain(|lane| !history.hidden().has_node(*lane));
+        chart.plain_terms = history.hidden().terms;
+        let avoids_promises = [Term::Promise, Term::Ballot].iter().any(|term| chart.plain_terms.has(*term));
+        let has_one_value = chart.protocol == ProtocolName::default();
+        chart.has_plain_ribbons = has_one_value && (options.is_large || avoids_promises);
         let commands = history.commands();
         let before = Cluster::at(history, first);
         chart.overwrites = overwrites(history, chart.protocol, &before, &events);
@@ -212,6 +226,9 @@ impl Chart {
         chart.outcomes = options.story.iter().filter_map(|it| chart.story_step(it)).chain(outcomes).collect();
         let shown = commands.iter().filter(|it| !history.hidden().has_setting(it.command));
         chart.pins = shown.filter_map(|command| chart.pin(command, &events, options)).collect();
+        if !chart.plain_terms.is_empty() {
+            chart.use_plain_words();
+        }
         if chart.last_step() > MAX_STORY_STRETCHES && chart.outcomes.iter().filter(|it| it.is_story).count() > 1 {
             chart.mark_story_steps();
         } else {
@@ -261,6 +278,8 @@ impl Chart {
             protocol: options.protocol,
             is_manual: options.is_manual,
             colors: ValueColors::default(),
+            plain_terms: PlainTerms::default(),
+            has_plain_ribbons: false,
             lanes: options.lanes.clone(),
             events: 0..0,
             ticks: vec![0; 2],
@@ -340,7 +359,8 @@ impl Chart {
         Some(OutcomeMark { is_story: true, ..mark })
     }
 
-    /// `chosen` has the earlier choices. A log gets no mark for a value that a later ballot chooses again.
+    /// `chosen` has the earlier choices. A value that a later ballot chooses again gets no mark in a log, or in a
+    /// picture that hides the result's messages.
     fn outcomes_of(
         &self,
         history: RunHistory<'_>,
@@ -359,7 +379,7 @@ impl Chart {
             let Some(value) = self.requested(&vote.value, step) else { continue };
             let keeps_log = self.protocol.keeps_log();
             let is_again = chosen.iter().any(|(known, value)| known == slot && *value == vote.value);
-            if is_again && keeps_log {
+            if is_again && (keeps_log || history.hidden().has_kind(Kind::Chosen)) {
                 continue;
             }
             chosen.push((*slot, vote.value.clone()));
@@ -372,13 +392,16 @@ impl Chart {
             };
             let detail = if keeps_log { words.stored_on } else { words.voted_in };
             let has_quorum = (2..=5).contains(&voters.len());
-            let detail = fill(detail, &[("nodes", &node_list(lang, &voters)), ("ballot", &vote.ballot)]);
+            let detail = fill(&self.plainly(detail), &[("nodes", &node_list(lang, &voters)), ("ballot", &vote.ballot)]);
             all.push(OutcomeMark {
                 step,
                 value: Some(value),
                 lanes: if voters.is_empty() { own_lane() } else { voters.iter().map(|it| self.lane_of(*it)).collect() },
-                title: fill(title, &[("value", &name)]),
-                future_title: fill(future_title, &[("value", &name)]),
+                title: fill(&self.plainly(title), &[("value", &name)]),
+                future_title: fill(
+                    &self.plainly(if self.plain_terms.has(Term::Chosen) { title } else { future_title }),
+                    &[("value", &name)],
+                ),
                 detail: if has_quorum { detail } else { String::new() },
                 name,
                 is_story: false,

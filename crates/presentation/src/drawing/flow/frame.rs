@@ -11,6 +11,8 @@ use std::ops::{Index, IndexMut, Range};
 const WIDE: f64 = 760.0;
 /// The page's playback controls are as wide as this gutter, so that their track lines up with the time axis.
 const WIDE_GUTTER: f64 = 148.0;
+/// In a narrower large picture, time runs down. `front.css` has the same width.
+const MIN_LEVEL_LARGE_WIDTH: f64 = 700.0;
 const NARROW_GUTTER: f64 = 48.0;
 /// The gutters with room for four entries of each log and for three, each after the least width of a picture with it.
 /// `flow.css` makes the playback controls as wide.
@@ -254,6 +256,30 @@ impl Frame {
         }
     }
 
+    /// Returns the frame of the large picture, which has three lanes and no margins.
+    pub(super) fn large(size: Point) -> Self {
+        let is_vertical = size.x < MIN_LEVEL_LARGE_WIDTH;
+        let (length, breadth) = if is_vertical { (size.y, size.x) } else { (size.x, size.y) };
+        let (thickness, margin, max_pitch) = if is_vertical { (66.0, 12.0, 190.0) } else { (38.0, 24.0, 170.0) };
+        let pitch = f64::min((breadth - thickness) / 2.0 - margin, max_pitch).floor();
+        Self {
+            is_vertical,
+            gutter: if is_vertical { 42.0 } else { 90.0 },
+            length,
+            tail: if is_vertical { 56.0 } else { 150.0 },
+            breadth,
+            thickness,
+            font: if is_vertical { 13.0 } else { 15.0 },
+            lanes: [-pitch, 0.0, pitch].map(|offset| (breadth / 2.0).round() + offset).into(),
+            rows: BySide::default(),
+            axis: None,
+            phase_row: None,
+            znode_rows: Vec::new(),
+            head: if is_vertical { 19.0 } else { 56.0 },
+            logs: None,
+        }
+    }
+
     /// Returns the frame with `factor` times as much room for the time.
     pub fn stretched(self, factor: f64) -> Self {
         Self { length: self.length * factor, ..self }
@@ -331,5 +357,5 @@ impl Frame {
 }
 
 fn shows_logs(chart: &Chart) -> bool {
-    chart.protocol.keeps_log() && !chart.is_crowded()
+    chart.shows_entries() && !chart.is_crowded()
 }

@@ -16,6 +16,7 @@ use crate::i18n::abridge::abridged;
 use crate::i18n::fill::fill;
 use crate::i18n::logs::LogPanelWords;
 use paxos_session::NodeView;
+use paxos_session::scenario::Term;
 use paxos_session::why::Step;
 use std::ops::Range;
 
@@ -83,11 +84,18 @@ impl Layout {
             }
             return;
         }
+        // Roles and phases are named after the messages.
+        if self.chart.plain_terms.has(Term::Accept)
+            && value.is_none()
+            && !matches!(head.stance, Stance::Paused | Stance::Crashed)
+        {
+            return;
+        }
         let start = Point::new(at.x + radius + 8.0, at.y);
         let room = frame.gutter - start.x - 8.0;
         let word = head.badge.filter(|_| value.is_some()).map_or(head.word.clone(), |it| format!("{it} {}", head.word));
         let text = self.wait_of(node, start, room).unwrap_or_else(|| {
-            let word = abridged(&word, |form| text_width(form, 12.0) <= room).unwrap_or_default();
+            let word = abridged(&self.chart.plainly(&word), |form| text_width(form, 12.0) <= room).unwrap_or_default();
             StageText::new(start, word, 12.0, Emphasis::Dim)
         });
         figure.texts.push(text.left_aligned());
@@ -129,7 +137,9 @@ impl Layout {
             has_numbers: is_level && (clients == 0 || frame.lanes[clients] - frame.lanes[clients - 1] >= 44.0),
             has_note: is_level && rows[rows.len() - 1] + 38.0 <= frame.breadth,
         };
-        logs.draw(&grid, chart.lang).0
+        let mut figure = logs.draw(&grid, chart.lang).0;
+        figure.texts.iter_mut().filter(|it| it.value.is_none()).for_each(|it| it.text = chart.plainly(&it.text));
+        figure
     }
 
     /// Names the moment, and explains the entries, as far as there is room above the first head.
@@ -146,7 +156,7 @@ impl Layout {
             figure.texts.push(StageText::new(row(0.0), title, 12.0, Emphasis::Strong).left_aligned());
         }
         if count >= 2.0 {
-            figure.texts.push(text(row(1.0), legend(chart.protocol, chart.lang)));
+            figure.texts.push(text(row(1.0), &chart.plainly(legend(chart.protocol, chart.lang))));
         }
         if count >= 3.0 {
             let mut at = row(2.0);

@@ -155,7 +155,16 @@ impl Layout {
             chart = chart.with_folded_writes();
         }
         let scale = self.scale.clone().for_ticks(&chart.ticks);
-        Self::with_scale(chart, self.frame.clone(), self.length, self.detail, scale)
+        self.rescaled(chart, self.length, scale)
+    }
+
+    /// Returns the room that another chart needs with as many labels as this layout has.
+    pub(super) fn warp_of<'a>(&self, chart: &'a Chart) -> Warp<'a> {
+        Warp::new(chart, needs(chart, &self.frame, self.detail))
+    }
+
+    pub(super) fn rescaled(&self, chart: Chart, length: f64, scale: Scale) -> Self {
+        Self::with_scale(chart, self.frame.clone(), length, self.detail, scale)
     }
 
     fn with_scale(chart: Chart, frame: Frame, length: f64, detail: Detail, scale: Scale) -> Self {

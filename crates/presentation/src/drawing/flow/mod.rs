@@ -10,6 +10,8 @@
 //!
 //! `targets` finds what the user points at, and `chain` lights what an outcome rests on.
 //!
+//! For puzzles, `replay` keeps the scale through an edit, and `large` and `thumbnail` paint a chart in other ways.
+//!
 //! The picture can lie on its side, so positions are *along* the time and *across* it. A *step* is a place on the time
 //! axis: the start, each event, and the end.
 
@@ -18,6 +20,7 @@ mod chain;
 mod chart;
 mod frame;
 mod gutter;
+mod large;
 mod layout;
 #[cfg(test)]
 mod log_tests;
@@ -27,6 +30,8 @@ mod overlay;
 mod paint;
 mod phases;
 mod pipes;
+mod plain_words;
+mod replay;
 mod ribbons;
 mod scale;
 mod standstill;
@@ -34,6 +39,7 @@ mod tags;
 mod targets;
 #[cfg(test)]
 mod tests;
+mod thumbnail;
 mod walls;
 mod words;
 mod znodes;
@@ -41,6 +47,8 @@ mod znodes;
 pub use arrows::{Arrow, Fate, Weight};
 pub use chart::{Chart, ChartOptions, MAX_CHARTED_EVENTS, Pin, StoryLabel, events_around};
 pub use frame::Frame;
+pub use large::{LargeChart, LargePicture, LargeTarget};
 pub use layout::Layout;
 pub use paint::Tense;
 pub use targets::Target;
+pub use thumbnail::{THUMBNAIL_SIZE, thumbnail};

@@ -106,7 +106,7 @@ impl Layout {
     /// Paints what lies within `window` along the time. The messages in `marked` get a yellow stroke.
     pub fn sheet(&self, window: &Range<f64>, tense: Tense, marked: &[u32]) -> Figure {
         let is_ahead = tense == Tense::Future;
-        let mut painter = Painter { layout: self, sheet: Sheet::default(), window: window.clone(), is_ahead };
+        let mut painter = Painter { window: window.clone(), is_ahead, ..Painter::whole(self) };
         let mut last_hairlines = BTreeMap::new();
         self.paint_pipes(window, is_ahead, marked, &mut painter.sheet);
         for (arrow, way) in self.chart.arrows.iter().zip(&self.ways).filter(|(it, _)| !it.is_piped && !it.is_folded) {
@@ -165,16 +165,18 @@ impl Layout {
 }
 
 pub(super) struct Painter<'a> {
-    layout: &'a Layout,
+    pub layout: &'a Layout,
     pub sheet: Sheet,
-    window: Range<f64>,
-    is_ahead: bool,
+    pub window: Range<f64>,
+    pub is_ahead: bool,
+    /// Whether requests get the thicker lines of a chain.
+    pub is_bold: bool,
 }
 
 impl<'a> Painter<'a> {
     /// Returns a painter of the past, without a window.
     pub fn whole(layout: &'a Layout) -> Self {
-        Self { layout, sheet: Sheet::default(), window: 0.0..layout.length, is_ahead: false }
+        Self { layout, sheet: Sheet::default(), window: 0.0..layout.length, is_ahead: false, is_bold: false }
     }
 
     fn shows(&self, from: f64, to: f64) -> bool {
@@ -194,7 +196,7 @@ impl<'a> Painter<'a> {
             self.sheet.add(Depth::Ground, marker, None, &line(way.line.start, way.line.end));
         }
         let shaft = self.faded(match arrow.weight {
-            Weight::Request => Brush::line(Paint::Value, 2.0),
+            Weight::Request => Brush::line(Paint::Value, if self.is_bold { 3.0 } else { 2.0 }),
             Weight::Reply => Brush::line(Paint::Value, 1.25),
             Weight::Ignored => Brush::line(Paint::Value, 1.0).faint(Opacity::percent(50)),
             Weight::Routine => {

@@ -13,9 +13,11 @@ use crate::drawing::stage::head::{Head, Stance};
 use crate::drawing::stage::protocol::Faces;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::condensed;
+use crate::i18n::plain::PlainWords;
 use crate::i18n::words::log::LogWords;
-use paxos_engine::node::{Data, NodeId, Slot, Value};
+use paxos_engine::node::{Data, Kind, NodeId, Slot, Value};
 use paxos_session::history::value_colors::ValueColors;
+use paxos_session::scenario::Term;
 use paxos_session::{EventKind, EventView, NodeView, RunHistory, WrittenView, with_running};
 use std::ops::Range;
 use std::rc::Rc;
@@ -134,7 +136,9 @@ impl Ribbons {
             let Some(ribbon) = event.node.and_then(|node| ribbons.lanes.get_mut(chart.find_lane(node)?)) else {
                 continue;
             };
-            let span = ribbon.next_span(chart, step, event);
+            let is_unexplained = |span: &Span| span.look == Look::Knows && hidden_arrival(history, event);
+            let span = ribbon.next_span(chart, step, event).filter(|span| !is_unexplained(span));
+            let span = span.or_else(|| ribbon.refusal(chart, history, step, event));
             ribbons.changes.extend(span.as_ref().map(|span| span.step));
             ribbon.spans.extend(span);
             let struck = struck_cells(chart, step, event);
@@ -166,6 +170,12 @@ impl Ribbons {
     }
 }
 
+/// Whether the event is the arrival of a message that the picture leaves out.
+fn hidden_arrival(history: RunHistory<'_>, event: &EventView) -> bool {
+    let EventKind::Delivered(id) = event.what else { return false };
+    history.message(id).is_some_and(|trace| history.hidden().has_message(&trace.name))
+}
+
 /// Returns the span with which a stretch in the middle of a run begins.
 fn first_span(chart: &Chart, node: &NodeView) -> Span {
     let head = head_of(chart, node);
@@ -178,7 +188,12 @@ fn first_span(chart: &Chart, node: &NodeView) -> Span {
         Stance::Candidate | Stance::Proposer | Stance::Observer | Stance::Follower => Look::Plain,
     };
     let vote = head.knows.as_ref().or(node.disk_vote.as_ref().map(|vote| &vote.value));
-    Span { tint: vote.map(|it| DrawnValue::new(it, &chart.colors)), ..Span::bare(0, look, &head.word) }
+    let tint = vote.map(|it| DrawnValue::new(it, &chart.colors));
+    if chart.has_plain_ribbons && node.up {
+        let words = tint.clone().map(|vote| Words::naming(PlainWords::of(chart.lang).votes, vote, chart.lang));
+        return Span { tint, words: words.unwrap_or_default(), ..Span::bare(0, Look::Plain, "") };
+    }
+    Span { tint, ..Span::bare(0, look, &head.word) }
 }
 
 impl Ribbon {
@@ -186,10 +201,12 @@ impl Ribbon {
     fn end_waits(&mut self, chart: &Chart, step: usize, answer: Option<&Value>) {
         let mut is_requested = false;
         let mut is_write = false;
+        let mut is_read = false;
         for (steps, request) in self.waits.iter_mut().filter(|(steps, _)| steps.contains(&step)) {
             steps.end = step;
             is_requested |= chart.colors.of(request.name.as_str()).is_some();
             is_write |= request.name.as_str().contains('=');
+            is_read |= request.name.as_str().ends_with('?');
         }
         // The write of a key returns the old value, which would look like a stale read.
         let has_keys = chart.protocol.keeps_log() && !chart.protocol.keeps_tree();
@@ -198,12 +215,35 @@ impl Ribbon {
         match self.insets.get_mut(index).filter(|inset| inset.step == step) {
             Some(note) if note.kind == InsetKind::Note => note.kind = InsetKind::Answer,
             None if is_requested => {
-                let text = answer.map_or(FlowWords::of(chart.lang).answered, Value::as_str).replace('\n', " ");
+                let words = FlowWords::of(chart.lang);
+                let empty = if has_keys && is_read { words.no_value } else { words.answered };
+                let text = answer.map_or(empty, Value::as_str).replace('\n', " ");
                 let words = Words::new(condensed(&text, MAX_ANSWER_CELLS), "");
                 self.insets.insert(index, Inset::new(step, InsetKind::Answer, words));
             }
             _ => {}
         }
+    }
+
+    /// Says on the ribbon that a server refuses a request, if the picture leaves out that refusal.
+    fn refusal(&self, chart: &Chart, history: RunHistory<'_>, step: usize, event: &EventView) -> Option<Span> {
+        let EventKind::Delivered(id) = event.what else { return None };
+        let is_refusal = |id: &u32| history.message(*id).is_some_and(|it| it.name.label.kind == Kind::Refuse);
+        if !history.hidden().has_kind(Kind::Refuse)
+            || !event.sent.iter().any(is_refusal)
+            || hidden_arrival(history, event)
+        {
+            return None;
+        }
+        let request = history.message(id)?;
+        let verb = PlainWords::of(chart.lang).refuses;
+        let words = match DrawnValue::of_message(&request.content, &chart.colors) {
+            _ if !chart.plain_terms.has(Term::Ballot) => Words::new(verb, request.name.label.ballot),
+            Some(value) => Words::naming(verb, value, chart.lang),
+            None => Words::new(verb, request.name.from),
+        };
+        let last = self.spans.last().cloned().unwrap_or_else(|| Span::bare(step, Look::Plain, ""));
+        (last.look != Look::Knows).then_some(Span { step, words, ..last })
     }
 
     fn next_span(&self, chart: &Chart, step: usize, event: &EventView) -> Option<Span> {
@@ -223,7 +263,17 @@ impl Ribbon {
             EventKind::Wiped => Some(bare(Look::Plain, words.wiped)),
             _ => None,
         };
-        for reason in event.reasons.iter().filter(|_| event.node.is_some_and(|node| !node.is_client())) {
+        if chart.has_plain_ribbons
+            && let Some(new) =
+                with_running!(chart.protocol, P => P::plain_standing(event, chart.plain_terms, chart.lang))
+        {
+            // Only a vote colours the ribbon, and not a wish.
+            let tint = (new.look == Look::Plain).then(|| last.and_then(|span| span.tint.clone()));
+            let new = span_of(chart, step, new, last);
+            span = Some(Span { tint: tint.unwrap_or(new.tint.clone()), ..new });
+        }
+        let has_standings = event.node.is_some_and(|node| !node.is_client()) && !chart.has_plain_ribbons;
+        for reason in event.reasons.iter().filter(|_| has_standings) {
             let before = span.as_ref().or(last);
             let Some(new) = standing(reason, event.node?, chart.lang) else { continue };
             if before.is_none_or(|before| before.look != Look::Knows || new.look == Look::Knows) {

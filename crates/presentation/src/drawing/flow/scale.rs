@@ -54,11 +54,16 @@ impl<'a> Warp<'a> {
 
     /// Returns the distance of each key step from the start. The other steps get 0.
     fn places(&self, density: f64) -> Vec<f64> {
+        self.places_above(density, &|_| 0.0)
+    }
+
+    /// No key step lies before the `floor` of its tick.
+    fn places_above(&self, density: f64, floor: &dyn Fn(u64) -> f64) -> Vec<f64> {
         let mut places = vec![0.0; self.chart.ticks.len()];
         let mut needs = self.needs.iter().peekable();
         let mut here = 0.0;
         for (step, weight) in &self.keys {
-            here += density * weight;
+            here = f64::max(here + density * weight, floor(self.chart.ticks[*step]));
             while let Some(need) = needs.next_if(|need| need.to <= *step) {
                 here = f64::max(here, places[need.from] + need.length);
             }
@@ -83,8 +88,16 @@ impl<'a> Warp<'a> {
     }
 
     pub fn scale(&self, start: f64, density: f64) -> Scale {
+        self.scale_through(start, &self.places(density))
+    }
+
+    /// Returns the scale that puts each tick at its `floor`, or as little after it as the labels allow.
+    pub fn scale_above(&self, floor: &dyn Fn(u64) -> f64) -> Scale {
+        self.scale_through(0.0, &self.places_above(0.0, floor))
+    }
+
+    fn scale_through(&self, start: f64, places: &[f64]) -> Scale {
         let chart = self.chart;
-        let places = self.places(density);
         let knots = self.keys.iter().map(|(step, _)| (chart.ticks[*step], start + places[*step])).collect();
         let mut scale = Scale { steps: Vec::new(), knots }.for_ticks(&chart.ticks);
         // A step between two key steps of its own tick must not pass the later one.
@@ -110,6 +123,12 @@ impl Scale {
         let slope =
             self.knots.get(after).map_or(SCROLLING_DENSITY, |(to, end)| (end - start) / (to - from).max(1) as f64);
         start + slope * (tick - from as f64).max(0.0)
+    }
+
+    /// Returns the place before all key steps of a tick.
+    pub fn first_place(&self, tick: u64) -> f64 {
+        let first = self.knots.get(self.knots.partition_point(|(at, _)| *at < tick));
+        first.filter(|(at, _)| *at == tick).map_or_else(|| self.place(tick as f64), |(_, place)| *place)
     }
 
     /// Returns the tick that is nearest to a place.

@@ -67,10 +67,10 @@ impl Layout {
         });
         let is_in_time = (self.frame.gutter - reach..=self.end()).contains(&along);
         let lanes = (0..self.frame.lanes.len()).filter(|_| is_in_time).map(|lane| {
-            // The middle of a ribbon belongs to its server, even where an arrow passes beneath.
+            // The whole ribbon belongs to its server, even where an arrow passes beneath.
             let outside = (self.frame.lanes[lane] - across).abs() - self.half_thickness(lane).max(7.0);
             (
-                if outside < -3.0 { -0.5 } else { outside + 8.0 },
+                if outside <= 0.0 { -0.5 } else { outside + 5.0 },
                 Target::Line(self.chart.lanes[lane], self.tick_at(along)),
             )
         });

@@ -11,7 +11,7 @@ use crate::i18n::naming::{condensed, entry_name};
 
 const MAX_VALUE_CELLS: usize = 16;
 const MAX_LINES: usize = 3;
-const LINE_HEIGHT: f64 = 13.0;
+const MIN_LINE_HEIGHT: f64 = 13.0;
 /// Bold type is this much wider.
 const BOLD: f64 = 1.06;
 
@@ -92,6 +92,10 @@ pub(super) fn value_name(value: &DrawnValue, lang: Lang) -> String {
     condensed(&entry_name(lang, &value.name), MAX_VALUE_CELLS)
 }
 
+fn line_height(size: f64) -> f64 {
+    MIN_LINE_HEIGHT.max(size + 1.0)
+}
+
 /// Lines of text, each with the byte at which its bold end begins.
 #[derive(Clone, Default, PartialEq, Debug)]
 pub(super) struct Block {
@@ -107,7 +111,7 @@ impl Block {
         let width =
             |(text, bold): &(String, usize)| text_width(&text[..*bold], size) + text_width(&text[*bold..], size) * BOLD;
         let width = lines.iter().map(width).fold(0.0, f64::max);
-        let height = LINE_HEIGHT * lines.len() as f64;
+        let height = line_height(size) * lines.len() as f64;
         Self { lines, size, width, height }
     }
 
@@ -123,9 +127,9 @@ impl Block {
         value: Option<&DrawnValue>,
     ) -> impl Iterator<Item = StageText> {
         let x = indent.map_or(area.middle.x, |indent| area.middle.x - area.half_width + indent);
-        let top = area.middle.y - (self.height - LINE_HEIGHT) / 2.0;
+        let top = area.middle.y - (self.height - line_height(self.size)) / 2.0;
         self.lines.iter().enumerate().map(move |(index, (text, bold))| {
-            let at = Point::new(x, top + LINE_HEIGHT * index as f64);
+            let at = Point::new(x, top + line_height(self.size) * index as f64);
             let text = StageText::new(at, text.clone(), self.size, Emphasis::Plain).naming(value.cloned());
             StageText { bold_from: Some(*bold), is_left_aligned: indent.is_some(), ..text }
         })

@@ -33,7 +33,7 @@ impl ChainWriter {
             _ => None,
         };
         let title = title.with("node", step.node).with("chosen", self.chosen_word());
-        Heading { title: title.filled(title.template), question: title.filled(question), note }
+        Heading { title: self.written(&title, title.template), question: self.written(&title, question), note }
     }
 
     fn of_decision(self, fact: &Fact) -> Option<Wording> {

@@ -12,18 +12,20 @@ pub use rule::Rule;
 use crate::drawing::stage::message::kind_name;
 use crate::i18n::Lang;
 use crate::i18n::chain::{
-    ChainLabels, ElectionSteps, FaultSteps, LogSteps, ReignWords, ShortageWords, VerdictSteps, VotingSteps,
+    ChainLabels, EditSteps, ElectionSteps, FaultSteps, LogSteps, ReignWords, ShortageWords, VerdictSteps, VotingSteps,
 };
 use crate::i18n::fill::fill;
 use crate::i18n::flow::PreviewWords;
 use crate::i18n::lab::variant_name;
 use crate::i18n::naming::{command_name, entry_name, group_list, link_text, node_list, property_name, shortened};
+use crate::i18n::plain::reworded;
 use crate::i18n::protocol::{Names, Reign};
 use paxos_engine::node::{Ballot, Kind, NodeId, Value};
-use paxos_engine::sim::{Command, LossCause, MessageName};
+use paxos_engine::sim::{AwaitedMessage, Command, LossCause, MessageName};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::log::LogEntry;
 use paxos_protocols::with_protocol;
+use paxos_session::scenario::{PlainTerms, Settings};
 use paxos_session::why::{Abdication, Fact, Mishap, Objection, Shortage, Step, Unit};
 use std::fmt::Display;
 
@@ -36,6 +38,7 @@ const MAX_LISTED_NODES: usize = 4;
 pub struct ChainWriter {
     pub protocol: ProtocolName,
     pub lang: Lang,
+    plain_terms: PlainTerms,
 }
 
 /// A template with the values that are known so far.
@@ -57,6 +60,70 @@ impl Text {
 }
 
 impl ChainWriter {
+    pub fn new(protocol: ProtocolName, lang: Lang) -> Self {
+        Self { protocol, lang, plain_terms: PlainTerms::default() }
+    }
+
+    /// Returns a writer that avoids the terms of the scenario's `plain` line.
+    pub fn for_settings(settings: &Settings, lang: Lang) -> Self {
+        Self { plain_terms: settings.plain_terms(), ..Self::new(settings.protocol, lang) }
+    }
+
+    pub(super) fn plainly(self, text: &str) -> String {
+        reworded(text, self.plain_terms, self.lang)
+    }
+
+    /// Some plain phrases leave out a placeholder, and others replace what fills one.
+    fn written(self, text: &Text, template: &str) -> String {
+        self.plainly(&text.filled(&self.plainly(template)))
+    }
+
+    /// Like [`Self::sentence`], for a step that the user's own edit has made.
+    pub fn own_sentence(self, step: &Step) -> String {
+        let words = EditSteps::of(self.lang);
+        let about_node = |deed: &str| fill(deed, &[("node", &step.node)]);
+        let deed = match &step.fact {
+            Fact::Mishap { message, mishap: Mishap::Lost(LossCause::ByHand), .. } => {
+                self.about_message(words.dropped, message)
+            }
+            Fact::Mishap { message, mishap: Mishap::Delayed(_), .. } => self.about_message(words.delayed, message),
+            Fact::Crashes => about_node(words.crashed),
+            Fact::Wiped | Fact::Forgets { is_wiped: true, .. } => about_node(words.wiped),
+            Fact::Restarts | Fact::Forgets { .. } => about_node(words.restarted),
+            Fact::Paused => about_node(words.paused),
+            _ => return self.sentence(step),
+        };
+        let text = match &step.fact {
+            Fact::Mishap { .. } => self.after_mishap(step, fill(words.you, &[("deeds", &deed)])),
+            Fact::Forgets { vote: Some(value), .. } => Some(self.about(words.forgets_vote, value)),
+            Fact::Forgets { promise: Some(ballot), .. } => Some(text(words.forgets_promise).with("ballot", ballot)),
+            _ => None,
+        };
+        let text = text.unwrap_or_else(|| self::text(words.you_did)).with("deeds", deed).with("node", step.node);
+        self.written(&text, text.template)
+    }
+
+    pub(super) fn about_message(self, template: &'static str, message: &MessageName) -> String {
+        self.of_message(template, message).with("node", message.to).filled(template)
+    }
+
+    pub(super) fn about_awaited(self, template: &'static str, message: &AwaitedMessage) -> String {
+        self.of_kind(template, message.from, message.kind).with("node", message.to).filled(template)
+    }
+
+    /// Completes the words about a lost or late message with what follows from it.
+    fn after_mishap(self, step: &Step, what: String) -> Option<Text> {
+        let words = FaultSteps::of(self.lang);
+        let Fact::Mishap { missed, breaks_connection, .. } = &step.fact else { return None };
+        let sentence = match missed {
+            _ if *breaks_connection => text(words.breaks_connection),
+            Some(entry) if LogEntry::is_no_op(&entry.value) => self.in_round(words.misses_no_op, entry.round),
+            Some(entry) => self.about(words.misses, &entry.value),
+            None => text(words.mishap),
+        };
+        Some(sentence.with("mishap", what))
+    }
+
     pub fn sentence(self, step: &Step) -> String {
         if matches!(step.fact, Fact::Waits { .. } | Fact::NoQuorum { .. }) {
             return fill(ChainLabels::of(self.lang).outcome, &[("title", &self.heading(step).title)]);
@@ -68,7 +135,7 @@ impl ChainWriter {
             .or_else(|| self.of_client(step))
             .expect("every fact has a sentence")
             .with("node", step.node);
-        text.filled(text.template)
+        self.written(&text, text.template)
     }
 
     /// Says briefly, in the past tense, what a node decided in the run before an edit.
@@ -90,7 +157,8 @@ impl ChainWriter {
     }
 
     fn name(self, value: &Value) -> String {
-        shortened(&entry_name(self.lang, value), MAX_VALUE_CELLS)
+        let name = shortened(&entry_name(self.lang, value), MAX_VALUE_CELLS);
+        if LogEntry::is_no_op(value) { self.plainly(&name) } else { name }
     }
 
     fn about(self, template: &'static str, value: &Value) -> Text {
@@ -145,15 +213,22 @@ impl ChainWriter {
     }
 
     fn of_message(self, template: &'static str, message: &MessageName) -> Text {
-        let kind = message.label.custom_type().map_or_else(|| kind_name(message.label.kind, self.lang), str::to_owned);
+        match message.label.custom_type() {
+            Some(name) => text(template).with("from", message.from).with("kind", name),
+            None => self.of_kind(template, message.from, message.label.kind),
+        }
+    }
+
+    fn of_kind(self, template: &'static str, from: NodeId, kind: Kind) -> Text {
+        let name = kind_name(kind, self.lang);
         // These names are no nouns.
-        let kind = match message.label.kind {
+        let name = match kind {
             Kind::Accepted | Kind::Appended | Kind::Alive | Kind::Granted | Kind::Connected | Kind::Outdated => {
-                fill(FaultSteps::of(self.lang).reply, &[("kind", &kind)])
+                fill(FaultSteps::of(self.lang).reply, &[("kind", &name)])
             }
-            _ => kind,
+            _ => name,
         };
-        text(template).with("from", message.from).with("kind", kind)
+        text(template).with("from", from).with("kind", name)
     }
 
     fn of_fault(self, step: &Step) -> Option<Text> {
@@ -183,15 +258,9 @@ impl ChainWriter {
             Fact::Forgets { promise, is_wiped, .. } => {
                 text(if *is_wiped { words.wiped_promise } else { words.forgets_promise }).with("ballot", (*promise)?)
             }
-            Fact::Mishap { message, mishap, missed, breaks_connection, .. } => {
-                let what = self.of_message(mishap_template(words, *mishap), message).with("node", step.node);
-                let sentence = match missed {
-                    _ if *breaks_connection => text(words.breaks_connection),
-                    Some(entry) if LogEntry::is_no_op(&entry.value) => self.in_round(words.misses_no_op, entry.round),
-                    Some(entry) => self.about(words.misses, &entry.value),
-                    None => text(words.mishap),
-                };
-                sentence.with("mishap", what.filled(what.template))
+            Fact::Mishap { message, mishap, .. } => {
+                let template = mishap_template(words, *mishap);
+                self.after_mishap(step, self.of_message(template, message).with("node", step.node).filled(template))?
             }
             _ => return None,
         })

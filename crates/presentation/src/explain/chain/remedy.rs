@@ -49,7 +49,7 @@ mod tests {
                 assert!(chains.outcomes().iter().any(|step| matches!(step.fact, Fact::Answered { .. })));
                 return names;
             };
-            let writer = ChainWriter { protocol: session.view().protocol, lang: Lang::En };
+            let writer = ChainWriter::new(session.view().protocol, Lang::En);
             let Remedy { command, name } = writer.remedy(&chains.chain(&standstill)).expect("a remedy");
             session.execute(command).expect("a possible command");
             names.push(name);

@@ -33,6 +33,11 @@ pub trait Names {
     /// Returns the protocol's display name.
     fn title(lang: Lang) -> &'static str;
 
+    /// Returns the rules for a puzzle whose author states none.
+    fn rule_in_short(_lang: Lang) -> Option<&'static str> {
+        None
+    }
+
     /// Returns the name and appearance of a message kind, or `None` if another protocol introduces the kind.
     fn kind_row(kind: Kind, lang: Lang) -> Option<KindRow>;
 

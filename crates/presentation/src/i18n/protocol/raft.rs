@@ -15,6 +15,10 @@ use paxos_protocols::raft::Raft;
 use paxos_session::{NodeView, TimerView, View};
 
 impl Names for Raft {
+    fn rule_in_short(lang: Lang) -> Option<&'static str> {
+        Some(lang.pick("A majority elects one leader for each term, and no voter supports a log that is older than its own. The leader copies its entries to the others.", "每个任期由多数派选出一个领导者，投票者不会支持比自己旧的日志。领导者把自己的条目复制给其他服务器。"))
+    }
+
     fn title(_lang: Lang) -> &'static str {
         "Raft"
     }

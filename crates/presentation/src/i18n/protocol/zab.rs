@@ -20,6 +20,10 @@ use paxos_session::{NodeView, TimerView};
 impl Names for Zab<KeyValue> {
     const REIGN: Reign = Reign::Epoch;
 
+    fn rule_in_short(lang: Lang) -> Option<&'static str> {
+        Some(lang.pick("A majority elects its member with the newest history. That leader commits a write once a majority has stored it.", "多数派选出其中历史最新的成员。一次写入被多数派保存之后，这个领导者就提交它。"))
+    }
+
     fn title(lang: Lang) -> &'static str {
         ZabWords::of(lang).name
     }

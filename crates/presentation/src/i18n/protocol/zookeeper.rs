@@ -16,6 +16,10 @@ use paxos_session::{NodeView, TimerView};
 impl Names for ZooKeeper {
     const REIGN: Reign = Reign::Epoch;
 
+    fn rule_in_short(lang: Lang) -> Option<&'static str> {
+        Some(lang.pick("The leader commits a write once a majority has stored it. Each server answers reads from its own copy, and a drop breaks a whole connection.", "一次写入被多数派保存之后，领导者就提交它。每台服务器用自己的副本回答读请求；丢弃一条消息会断开整条连接。"))
+    }
+
     fn title(lang: Lang) -> &'static str {
         ZooKeeperWords::of(lang).name
     }

@@ -136,7 +136,7 @@ catalogue! {
         crashed_why: "It loses its memory: its role, the answers it collected and its timers. Its disk keeps {kept}. Messages it already sent can still arrive." | "内存中的内容全部丢失：角色、收到的回应、定时器。磁盘上保留着 {kept}。已发出的消息仍可能到达。",
         crashed_client_why: "It forgets any pending request. Its disk keeps {kept}. Messages it already sent can still arrive." | "它不再记得未完成的请求。磁盘上保留着 {kept}。已发出的消息仍可能到达。",
         restarted_client: "It continues from the sequence number on its disk, but has forgotten any pending request." | "它从磁盘上记录的序号继续，但不再记得未完成的请求。",
-        healed_why: "Messages get through again. Lost messages stay lost, but nodes retry when they time out." | "消息又能通过了。已丢失的消息无法找回，但节点会在超时后重试。",
+        healed_why: "Messages get through again. Lost messages stay lost, but servers retry when they time out." | "消息又能通过了。已丢失的消息无法找回，但服务器会在超时后重试。",
     }
 }
 

@@ -6,7 +6,7 @@ use paxos_engine::node::{Slot, Value};
 
 catalogue! {
     pub struct ScriptWords {
-        name: "Your own node" | "自己写节点",
+        name: "Your own server" | "自己写服务器",
         cluster: "{nodes:1 server|# servers}" | "{nodes} 台服务器",
         message: "Message" | "消息",
         timer: "{name} at t = {tick}" | "{name}，t = {tick} 触发",

@@ -7,7 +7,7 @@ use crate::scenario::cursor::{ColumnError, ParseResult, TokenCursor};
 use crate::scenario::settings::NOT_WITH_ALPHA;
 use crate::scenario::{
     Answer, AnswerLabel, AnswerTarget, Ask, AskKind, AskProblem, Bilingual, EditBudget, Expectation, ExtendedProblem,
-    MAX_ANSWER_CHARS, MAX_CAPTION_CHARS, MAX_MOVES, Problem, Quantity, ScenarioProtocol, Statement, TextRole,
+    MAX_ANSWER_CHARS, MAX_CAPTION_CHARS, MAX_MOVES, Obstacle, Problem, Quantity, ScenarioProtocol, Statement, TextRole,
 };
 use paxos_engine::node::Variant;
 use paxos_protocols::with_protocol;
@@ -56,6 +56,11 @@ impl BodyReader<'_> {
         }
         if rest.is_at_end() {
             return Ok(Statement::Pick(label));
+        }
+        if label.target.is_none()
+            && let Some(word) = ["right", "wrong"].into_iter().find(|word| rest.accept(word))
+        {
+            return Ok(Statement::Obstacle(Obstacle { text: label.text, is_right: word == "right" }));
         }
         rest.require("expect", after(&label.text, &[Word("zh"), Word("expect"), EndOfLine]))?;
         let expectation = self.expectation(rest)?;

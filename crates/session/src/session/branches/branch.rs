@@ -62,7 +62,7 @@ pub(crate) fn entries(lines: &[BranchLine]) -> Vec<ScriptEntry> {
         Statement::RunUntil(_) => ScriptAction::Run(RunLength::Quiet),
         Statement::Caption(_) | Statement::Expect(_) | Statement::Comment(_) => ScriptAction::Mark,
         Statement::Ask(_) | Statement::Answer(_) | Statement::Pick(_) => ScriptAction::Mark,
-        Statement::Because(_) | Statement::Prompt(_) => ScriptAction::Mark,
+        Statement::Because(_) | Statement::Obstacle(_) | Statement::Prompt(_) => ScriptAction::Mark,
     };
     lines.iter().map(|line| ScriptEntry { at: line.item.at, act: act(&line.item.what) }).collect()
 }

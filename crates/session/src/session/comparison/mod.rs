@@ -320,7 +320,9 @@ fn comparison_item(item: &ScriptLine, is_goal: bool) -> ScriptLine {
     use Statement::*;
     let what = match &item.what {
         Expect(Expectation::Beside(own)) if !is_goal => Expect((**own).clone()),
-        Expect(_) | Caption(_) | Prompt(_) | Because(_) | Ask(_) | Answer(_) | Pick(_) => Comment(String::new()),
+        Expect(_) | Caption(_) | Prompt(_) | Because(_) | Ask(_) | Answer(_) | Pick(_) | Obstacle(_) => {
+            Comment(String::new())
+        }
         other => other.clone(),
     };
     ScriptLine { what, ..item.clone() }

@@ -109,10 +109,10 @@ pub(super) fn with_pick_line(run: &Session, question: usize, answer: usize) -> O
 
 /// Replaces a line that belongs to a question or to the old comparison run with a line that only keeps its time.
 pub(super) fn without_question(item: &ScriptLine) -> ScriptLine {
-    use Statement::{Answer, Ask, Because, Expect, Pick, Run};
+    use Statement::{Answer, Ask, Because, Expect, Obstacle, Pick, Run};
     match &item.what {
         Expect(expectation) if !expectation.is_beside() => item.clone(),
-        Ask(_) | Answer(_) | Because(_) | Pick(_) | Expect(_) => {
+        Ask(_) | Answer(_) | Because(_) | Obstacle(_) | Pick(_) | Expect(_) => {
             ScriptLine { at: None, what: Run(item.at.map_or(RunLength::Ticks(0), RunLength::To)), line: item.line }
         }
         _ => item.clone(),

@@ -3,6 +3,7 @@
 use crate::scenario::{EditBudget, Statement};
 use crate::session::branches::branch::{Branch, BranchLine};
 use crate::session::edits::{Baseline, Edit};
+use crate::session::history::commands::RunCommand;
 use paxos_engine::sim::{Command, CommandError, ExerciseRule, Refusal};
 
 fn command_of(line: &BranchLine) -> Option<&Command> {
@@ -31,14 +32,20 @@ impl Branch {
         asked.map_or((0, 0), |(position, moment)| (position, moment.tick))
     }
 
-    /// Whether the puzzle shows a message, and has no line of its own for it.
+    /// Whether the puzzle shows a message, and does nothing to it but delay it.
     pub(super) fn offers_message(&self, id: u32) -> bool {
         let history = self.history();
         let is_shown = |trace: &crate::session::TraceView| {
             trace.sent_by >= self.puzzle_start().0 && !history.hidden().has_message(&trace.name)
         };
         history.message(id).is_some_and(|trace| is_shown(&trace))
-            && history.commands().iter().all(|it| it.message != Some(id) || self.lines[it.line].is_manual)
+            && self.given_commands_on(id).iter().all(|it| it.delay_of(id).is_some())
+    }
+
+    fn given_commands_on(&self, id: u32) -> Vec<RunCommand<'_>> {
+        let mut commands = self.history().commands();
+        commands.retain(|it| it.message == Some(id) && !self.lines[it.line].is_manual);
+        commands
     }
 }
 
@@ -70,7 +77,9 @@ impl Baseline {
             Edit::Add(tick, _) if *tick < run.puzzle_start().1 => return Some(ExerciseRule::TooEarly.into()),
             Edit::Add(tick, _) if *tick > self.horizon => return Some(ExerciseRule::TooLate.into()),
             Edit::Add(_, command) => !run.history().hidden().has_target_of(command),
-            Edit::Drop(id) | Edit::Restore(id) | Edit::Delay(id, _) => run.offers_message(*id),
+            Edit::Drop(id) | Edit::Restore(id) => run.offers_message(*id),
+            // A new delay would replace the given one.
+            Edit::Delay(id, _) => run.offers_message(*id) && run.given_commands_on(*id).is_empty(),
             Edit::Remove(line) => run.lines.get(*line).is_some_and(|line| line.is_manual),
             Edit::Move(..) => false,
         };

@@ -349,7 +349,8 @@ fn position(card: &HtmlElement, CardPlace { target: at, lanes_top }: CardPlace, 
 
 /// The card stays within the flow for the keyboard's sake, so it only lies over the dock.
 fn lay_over_dock(card: &HtmlElement) {
-    let dock = platform::document().and_then(|document| document.get_element_by_id("dock"));
+    let dock = platform::document()
+        .and_then(|document| document.get_element_by_id("strip").or_else(|| document.get_element_by_id("dock")));
     let Some(dock) = dock.map(|dock| dock.get_bounding_client_rect()) else { return };
     set_lengths(
         card,

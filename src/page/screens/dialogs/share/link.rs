@@ -1,7 +1,6 @@
 //! The Link tab. Its main button copies the link for students if the run asks something, and otherwise the run's own.
 
 use super::links::Audience;
-use super::puzzle::PuzzleOffer;
 use super::{Sharing, page_address, qr};
 use crate::page::screens::dialogs::copy_field::CopyButton;
 use crate::page::screens::dialogs::{DialogProps, mark};
@@ -42,7 +41,6 @@ pub(super) fn link_tab(props: &DialogProps, sharing: &Sharing, show_large: Callb
                     {length_warning(sharing, Audience::Anyone)}
                 </section>
                 <section>
-                    <PuzzleOffer controller={props.controller.clone()} lang={sharing.lang} />
                     if is_short { {exact_offer(sharing)} }
                     {offer(Icon::Students, words.students_link, words.students_about, button(Audience::Students, false))}
                     if props.shown.view.protocol.runs_code() { {mark::invitation(props)} }
@@ -74,7 +72,7 @@ fn exact_offer(sharing: &Sharing) -> Html {
 }
 
 /// Renders the link that is not the main one.
-pub(super) fn offer(sign: Icon, name: &'static str, about: &str, button: Option<Html>) -> Html {
+fn offer(sign: Icon, name: &'static str, about: &str, button: Option<Html>) -> Html {
     html! { <div class="share-offer">{icon(sign)}<p><strong>{name}</strong><span class="dim">{about.to_owned()}</span></p>{button}</div> }
 }
 

@@ -19,6 +19,7 @@ use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::dialogs::DialogLabels;
 use paxos_presentation::i18n::editor::EditorWords;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::puzzles::PuzzleLabels;
 use paxos_presentation::i18n::sharing::ShareWords;
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_presentation::i18n::verdict::VerdictWords;
@@ -28,6 +29,7 @@ use yew::{Callback, Html, UseStateHandle, component, html, use_memo, use_state};
 #[derive(Clone, Copy, PartialEq)]
 enum ShareTab {
     Link,
+    Puzzle,
     Embed,
     Picture,
     Files,
@@ -88,6 +90,7 @@ pub fn ShareDialog(props: &DialogProps) -> Html {
     }
     let content = match *tab {
         ShareTab::Link => link::link_tab(props, &sharing, show_large(true)),
+        ShareTab::Puzzle => html! { <puzzle::PuzzleTab controller={props.controller.clone()} {lang} /> },
         ShareTab::Embed => html! { <embed::EmbedTab {sharing} controller={props.controller.clone()} /> },
         ShareTab::Picture => html! { <picture::PictureTab controller={props.controller.clone()} {lang} /> },
         ShareTab::Files => files::files_tab(props, &sharing),
@@ -114,6 +117,7 @@ fn tabs(lang: Lang, shown: &UseStateHandle<ShareTab>) -> Html {
     let words = ShareWords::of(lang);
     let all = [
         (ShareTab::Link, Icon::Link, DialogLabels::of(lang).share_link),
+        (ShareTab::Puzzle, Icon::Piece, PuzzleLabels::of(lang).tab),
         (ShareTab::Embed, Icon::Code, words.embed),
         (ShareTab::Picture, Icon::Picture, words.picture),
         (ShareTab::Files, Icon::Save, words.file),

@@ -1,6 +1,5 @@
-//! *As a puzzle*: offers the run without the user's edits, with their outcome as its goal.
+//! The Puzzle tab. It offers the run without the user's edits, with their outcome as its goal.
 
-use super::link::offer;
 use super::page_address;
 use crate::page::effects::RunController;
 use crate::page::screens::dialogs::copy_field::CopyButton;
@@ -11,25 +10,37 @@ use paxos_session::{LinkOptions, Session};
 use yew::{Html, Properties, component, html, use_memo};
 
 #[derive(Properties, PartialEq)]
-pub(super) struct PuzzleOfferProps {
+pub(super) struct PuzzleTabProps {
     pub controller: RunController,
     pub lang: Lang,
 }
 
 #[component]
-pub(super) fn PuzzleOffer(PuzzleOfferProps { controller, lang }: &PuzzleOfferProps) -> Html {
+pub(super) fn PuzzleTab(PuzzleTabProps { controller, lang }: &PuzzleTabProps) -> Html {
     let made = use_memo((controller.shown().status.history_version, *lang), |_| {
         controller.read(|run| {
             let settings = &run.scenario().settings;
             let draft = run.as_puzzle();
             let puzzle = draft.as_ref().ok().map(|draft| Session::new(puzzles::made_puzzle(draft, settings)));
             let link = puzzle.and_then(|puzzle| puzzle.link(LinkOptions::default()).ok());
-            Some((puzzles::offer(*lang, settings, &draft)?, link))
+            let is_task = run.scenario().is_exercise();
+            (
+                if is_task {
+                    PuzzleLabels::of(*lang).is_task.to_owned()
+                } else {
+                    puzzles::offer(*lang, settings, &draft)
+                },
+                link,
+            )
         })
     });
-    let Some((about, link)) = &*made else { return Html::default() };
-    let words = PuzzleLabels::of(*lang);
-    let button =
-        |text: String| html! { <CopyButton name={words.copy_puzzle} {text} main={None::<Icon>} lang={*lang} /> };
-    offer(Icon::Bulb, words.as_puzzle, about, link.as_deref().map(page_address).map(button))
+    let (about, link) = &*made;
+    html! {
+        <section>
+            if let Some(link) = link {
+                <CopyButton name={PuzzleLabels::of(*lang).copy_puzzle} text={page_address(link)} main={Some(Icon::Piece)} lang={*lang} />
+            }
+            <p class="share-puzzle">{about}</p>
+        </section>
+    }
 }

@@ -22,6 +22,7 @@ use paxos_engine::node::{NodeId, Slot, Value};
 use paxos_engine::specs::ProtocolName;
 use paxos_protocols::log::ClientReason;
 use paxos_protocols::with_protocol;
+use paxos_session::scenario::PlainTerms;
 use paxos_session::{EventView, NodeView, ReasonView, RunHistory};
 use std::rc::Rc;
 
@@ -86,6 +87,11 @@ pub(crate) trait Marks {
 
     /// Returns the state that `node` enters for this reason.
     fn standing(_reason: &Self::OwnReason, _node: NodeId, _lang: Lang) -> Option<Standing> {
+        None
+    }
+
+    /// Like [`Self::standing`], for a whole event in plain words.
+    fn plain_standing(_event: &EventView, _terms: PlainTerms, _lang: Lang) -> Option<Standing> {
         None
     }
 

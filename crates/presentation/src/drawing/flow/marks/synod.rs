@@ -6,9 +6,11 @@ use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::vote_text;
+use crate::i18n::plain::PlainWords;
 use crate::i18n::spacetime::SpaceTimeWords;
 use paxos_engine::node::{NodeId, Slot, Value};
-use paxos_protocols::synod::{Reason, Synod};
+use paxos_protocols::synod::{BallotCause, Reason, Synod};
+use paxos_session::scenario::{PlainTerms, Term};
 use paxos_session::{EventView, ReasonView};
 
 impl Marks for Synod {
@@ -72,6 +74,33 @@ impl Marks for Synod {
             }
             _ => return None,
         })
+    }
+
+    /// An event may begin a ballot and promise it, or adopt a value and vote for it. The first reason says more.
+    fn plain_standing(event: &EventView, terms: PlainTerms, lang: Lang) -> Option<Standing> {
+        let words = PlainWords::of(lang);
+        let doing = |word, subject: &dyn std::fmt::Display| Standing::new(Look::Plain, word, subject);
+        let standing = |reason: &Reason| {
+            Some(match reason {
+                Reason::Began { cause: BallotCause::Asked(value), .. } => {
+                    Standing::of_value(Look::Plain, words.wants, value)
+                }
+                Reason::Began { .. } if terms.has(Term::Ballot) => doing(words.tries, &words.again),
+                Reason::Began { ballot, .. } => doing(words.tries, ballot),
+                Reason::Promised { .. } if terms.has(Term::Promise) => return None,
+                Reason::Promised { ballot, .. } if terms.has(Term::Ballot) => doing(words.promises, &ballot.node),
+                Reason::Promised { ballot, .. } => doing(words.promises, ballot),
+                Reason::Proposes { value, wants, .. } if value != wants => {
+                    Standing::of_value(Look::Voted, words.gives_in, value)
+                }
+                Reason::Voted { vote, again: false, .. } => Standing::of_value(Look::Voted, words.votes, &vote.value),
+                Reason::LearnedByVotes { .. } | Reason::LearnedByNotification { .. } => {
+                    Self::standing(reason, event.node?, lang)?
+                }
+                _ => return None,
+            })
+        };
+        event.reasons.iter().filter_map(Self::own_reason).find_map(standing)
     }
 
     fn ignores_message(reason: &Reason) -> bool {

@@ -49,7 +49,7 @@ catalogue! {
         label_polls: "polls for term {term}" | "为任期 {term} 预投票",
         label_campaigns: "starts term {term}" | "发起任期 {term}",
         label_votes: "votes for {candidate}" | "投票给 {candidate}",
-        label_denies: "denies {candidate}" | "拒绝 {candidate}",
+        label_denies: "refuses {candidate}" | "拒绝 {candidate}",
         label_steps_down: "steps down" | "退位",
         label_truncates: "deletes from slot {slot}" | "从槽位 {slot} 起删除",
         label_rejects: "logs don’t match" | "日志不匹配",

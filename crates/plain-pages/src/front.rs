@@ -1,0 +1,298 @@
+//! Draws the first puzzle and each of its tries into the front page, so that a tap is answered without the program.
+//!
+//! The markup is that of the app's puzzles (`src/page/screens/puzzle`), and `www/page/front.js` operates it.
+
+use crate::markup::{shapes, with_values};
+use crate::page::escaped;
+use anyhow::{Context, Result, ensure};
+use paxos_presentation::course::puzzles::PUZZLES;
+use paxos_presentation::drawing::draw::px;
+use paxos_presentation::drawing::flow::{LargeChart, LargePicture};
+use paxos_presentation::drawing::points::Point;
+use paxos_presentation::explain::tries::Report;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::course::PlaceWords;
+use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::puzzles::{self, FrontWords, PuzzleLabels};
+use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_session::edits::Edit;
+use paxos_session::puzzles::{PuzzleSearch, PuzzleView, Solution};
+use paxos_session::scenario::{EditKind, parse};
+use paxos_session::why::Chain;
+use paxos_session::{Session, Slice};
+use std::path::Path;
+
+/// The element of `index.html` that the puzzle replaces.
+const PLACEHOLDER: [&str; 2] = ["<p class=\"front-placeholder\">", "</p>"];
+/// The class and the size of the picture in which time runs to the right, and of the one in which it runs down.
+const SIZES: [(&str, Point); 2] =
+    [("if-level", Point { x: 1_060.0, y: 380.0 }), ("if-upright", Point { x: 380.0, y: 410.0 })];
+const CHECK: &str = "M3 8.5 6.5 12 13 4.5";
+const CROSS: &str = "M4 4l8 8M12 4l-8 8";
+
+pub fn write(site: &Path) -> Result<()> {
+    let file = site.join("index.html");
+    let page = std::fs::read_to_string(&file)?;
+    // `./dev serve` writes the plain pages again when one of their texts has changed.
+    let Some((before, rest)) = page.split_once(PLACEHOLDER[0]) else { return Ok(()) };
+    let (_, after) = rest.split_once(PLACEHOLDER[1]).context("the front page's placeholder has no end")?;
+    Ok(std::fs::write(file, [before, &boards()?, after].concat())?)
+}
+
+fn boards() -> Result<String> {
+    let untouched = Session::new(parse(PUZZLES[0].text())?);
+    ensure!(LargeChart::suits(&untouched), "the first puzzle needs the large picture");
+    let mut search = PuzzleSearch::new(&untouched).context("the first puzzle is no puzzle")?;
+    search.advance(&mut Slice::endless());
+    let solution = search.solutions().first().context("the first puzzle has no solution")?;
+    let start = Board::new(&untouched, untouched.clone(), None, &search, solution)?;
+    let mut html = start.html();
+    for target in start.picture(Lang::En, SIZES[0].1)?.targets {
+        let mut run = untouched.clone();
+        run.edit(&Edit::Drop(target.id)).ok().context("an arrow of the first puzzle cannot be dropped")?;
+        html += &Board::new(&untouched, run, Some(target.id), &search, solution)?.html();
+    }
+    Ok(html)
+}
+
+/// Writes something in both languages. The style sheet shows one.
+fn both(text: impl Fn(Lang) -> String) -> String {
+    format!("<span class=\"in-en\">{}</span><span class=\"in-zh\">{}</span>", text(Lang::En), text(Lang::Zh))
+}
+
+fn label(pick: fn(Lang) -> &'static str) -> String {
+    both(|lang| escaped(pick(lang)))
+}
+
+fn icon(path: &str) -> String {
+    format!("<svg class=\"icon\" viewBox=\"0 0 16 16\" aria-hidden=\"true\"><path d=\"{path}\"/></svg>")
+}
+
+/// The puzzle before a tap, or after one.
+struct Board<'a> {
+    untouched: &'a Session,
+    run: Session,
+    puzzle: PuzzleView,
+    dropped: Option<u32>,
+    chain: Option<Chain>,
+    solution: &'a Solution,
+}
+
+impl<'a> Board<'a> {
+    fn new(
+        untouched: &'a Session,
+        run: Session,
+        dropped: Option<u32>,
+        search: &PuzzleSearch,
+        solution: &'a Solution,
+    ) -> Result<Self> {
+        let puzzle = run.puzzle().context("a try is no puzzle")?;
+        ensure!(dropped.is_none() || puzzle.left.total() == 0, "the first puzzle must allow only one drop");
+        let chain = dropped.and_then(|_| run.puzzle_chain(&puzzle, search)).map(|turn| turn.chain);
+        Ok(Self { untouched, run, puzzle, dropped, chain, solution })
+    }
+
+    fn html(&self) -> String {
+        let attributes = match self.dropped {
+            None => "class=\"board is-large\" data-try=\"start\"".to_owned(),
+            Some(id) if self.puzzle.is_solved => {
+                format!(
+                    "class=\"board is-large is-won\" data-try=\"{id}\" data-done=\"puzzle-{}\" hidden",
+                    PUZZLES[0].id
+                )
+            }
+            Some(id) => format!("class=\"board is-large is-failed\" data-try=\"{id}\" hidden"),
+        };
+        let pictures: String = Lang::ALL.into_iter().flat_map(|lang| SIZES.map(|size| self.svg(lang, size))).collect();
+        format!(
+            "<section {attributes}>{}<div class=\"board-picture\" tabindex=\"-1\">{pictures}</div>{}</section>\n",
+            self.aim(),
+            self.foot()
+        )
+    }
+
+    fn sentences(&self, text: impl Fn(Lang) -> String) -> String {
+        let colors = self.run.outline().history().map(|history| history.value_colors()).unwrap_or_default();
+        both(|lang| with_values(&text(lang), &colors))
+    }
+
+    fn report(&self, lang: Lang) -> Report {
+        Report::new(&self.run, &self.puzzle, self.chain.as_ref(), lang)
+    }
+
+    fn aim(&self) -> String {
+        let goal = self
+            .run
+            .scenario()
+            .body
+            .iter()
+            .find(|line| line.what.is_exercise())
+            .and_then(|line| line.what.shown_text());
+        let goal = self.sentences(|lang| goal.and_then(|text| bilingual(lang, text)).unwrap_or_default().to_owned());
+        let left = both(|lang| puzzles::edits_left(lang, &self.puzzle.left, EditKind::Drop));
+        let spent = if self.dropped.is_some() { " class=\"is-spent\"" } else { "" };
+        let cheer = match self.puzzle.is_solved {
+            true => format!(
+                "<p class=\"board-cheer\"><i>{}</i><span>{}</span></p>",
+                icon(CHECK),
+                self.sentences(|lang| self.report(lang).cheer)
+            ),
+            false => String::new(),
+        };
+        format!(
+            "<div class=\"board-aim\"><h2>{goal}</h2><ul class=\"board-budget\"><li{spent}>{}{left}</li></ul>{cheer}</div>",
+            icon(CROSS)
+        )
+    }
+
+    fn picture(&self, lang: Lang, size: Point) -> Result<LargePicture> {
+        let chart = |run| LargeChart::new(run, lang).context("a try has no chart");
+        let chain = self.chain.as_ref().filter(|_| self.puzzle.is_solved);
+        Ok(LargePicture::new(
+            &chart(self.untouched)?,
+            &chart(&self.run)?,
+            size,
+            self.puzzle.own_lines.first().copied(),
+            chain,
+        ))
+    }
+
+    fn svg(&self, lang: Lang, (class, size): (&str, Point)) -> String {
+        let picture = self.picture(lang, size).expect("the untouched run has a picture, so its tries do");
+        let is_open = self.dropped.is_none();
+        let mut targets = String::new();
+        let mut mark = String::new();
+        for target in &picture.targets {
+            let figure = shapes(&target.figure);
+            targets += &match is_open {
+                true => format!(
+                    "<g class=\"large-target\" role=\"button\" tabindex=\"0\" aria-label=\"{}\" data-drop=\"{}\">{figure}</g>",
+                    escaped(&target.name),
+                    target.id
+                ),
+                false => figure,
+            };
+            if is_open && self.solution.first == Edit::Drop(target.id) {
+                mark = shapes(&target.mark);
+            }
+        }
+        let layer = |class: &str, shapes: String| {
+            if shapes.is_empty() { shapes } else { format!("<g class=\"{class}\" aria-hidden=\"true\">{shapes}</g>") }
+        };
+        let layers = [
+            layer("second-hint", mark),
+            layer("large-run", shapes(&picture.run)),
+            targets,
+            layer("large-winners", shapes(&picture.winners)),
+            layer("large-numbers", shapes(&picture.numbers)),
+            layer("sweep", shapes(&picture.cover)),
+            layer("while-sweeping", shapes(&picture.blank_heads)),
+            layer("large-edits", shapes(&picture.edits)),
+        ];
+        format!(
+            "<svg class=\"large {class} in-{}{}\" viewBox=\"0 0 {} {}\"{}>{}</svg>",
+            lang.pick("en", "zh"),
+            if picture.is_vertical { " is-vertical" } else { "" },
+            px(picture.size.x),
+            px(picture.size.y),
+            if is_open { "" } else { " aria-hidden=\"true\"" },
+            layers.concat()
+        )
+    }
+
+    fn foot(&self) -> String {
+        let Some(id) = self.dropped else { return self.foot_of_start() };
+        let edits = format!("<span class=\"board-edits\">{} </span>", self.sentences(|lang| self.report(lang).edits));
+        let way_on = format!("class=\"button primary\" aria-describedby=\"front-words-{id}\"");
+        let (words, steps, buttons) = if self.puzzle.is_solved {
+            let moral = self.sentences(|lang| self.report(lang).takeaway);
+            let copied = format!(
+                "<span class=\"board-copied\"><input readonly hidden aria-labelledby=\"front-share\"><span>{}</span></span>",
+                label(|lang| PuzzleLabels::of(lang).copied)
+            );
+            let step = |index: usize| {
+                format!("<li><span>{}</span></li>", self.sentences(|lang| self.report(lang).steps[index].clone()))
+            };
+            let steps: String = (0..self.report(Lang::En).steps.len()).map(step).collect();
+            let share = format!(
+                "<button type=\"button\" class=\"button\" id=\"front-share\" name=\"share\">{}</button>",
+                label(|lang| PuzzleLabels::of(lang).share)
+            );
+            let next = format!("<a {way_on} href=\"#course/puzzle-{}\">{} →</a>", PUZZLES[1].id, both(next_title));
+            (
+                format!("{edits}<strong>{moral}</strong>{copied}"),
+                format!("<ol class=\"board-steps\">{steps}</ol>"),
+                share + &next,
+            )
+        } else {
+            let failed = label(|lang| PuzzleLabels::of(lang).failed);
+            let instead = self.sentences(|lang| self.report(lang).instead);
+            let again = format!(
+                "<button type=\"button\" {way_on} name=\"again\">{}</button>",
+                label(|lang| PuzzleLabels::of(lang).again)
+            );
+            (format!("<strong>{failed} </strong>{edits}<span>{instead}</span>"), self.rule(), hint_button() + &again)
+        };
+        let class = if self.puzzle.is_solved { "board-foot has-steps" } else { "board-foot" };
+        format!(
+            "<div class=\"{class}\"><div class=\"board-text\"><p class=\"board-words\" id=\"front-words-{id}\">{words}</p>{steps}</div><div class=\"board-buttons\">{buttons}</div></div>"
+        )
+    }
+
+    fn rule(&self) -> String {
+        let rule = self.sentences(|lang| puzzles::rules(lang, self.run.scenario()).to_owned());
+        let (down, right) =
+            (label(|lang| PuzzleLabels::of(lang).time_down), label(|lang| PuzzleLabels::of(lang).time_right));
+        format!(
+            "<p class=\"board-rule\">{rule} <span class=\"if-upright\">{down}</span><span class=\"if-level\">{right}</span></p>"
+        )
+    }
+
+    fn foot_of_start(&self) -> String {
+        let hint = |is_plain| both(|lang| escaped(&puzzles::hint(lang, self.solution, is_plain)));
+        let words = format!(
+            "<strong class=\"no-hint\"><span class=\"if-mouse\">{}</span><span class=\"if-finger\">{}</span></strong><strong class=\"first-hint\">{}</strong><strong class=\"second-hint\">{}</strong>",
+            label(|lang| FrontWords::of(lang).click),
+            label(|lang| FrontWords::of(lang).tap),
+            hint(false),
+            hint(true)
+        );
+        let buttons = [
+            format!(
+                "<a class=\"button for-newcomer\" href=\"#course\">{}</a>",
+                label(|lang| PlaceWords::of(lang).learn)
+            ),
+            format!(
+                "<a class=\"button for-newcomer without-run\" href=\"#play\" data-place=\"play\">{}</a>",
+                label(|lang| PlaceWords::of(lang).play)
+            ),
+            format!(
+                "<button type=\"button\" class=\"button for-last-run\" name=\"run\">{}</button>",
+                label(|lang| FrontWords::of(lang).last_run)
+            ),
+            format!(
+                "<a class=\"button primary for-learner\" href=\"#course/continue\">{} →</a>",
+                label(|lang| FrontWords::of(lang).go_on)
+            ),
+            hint_button(),
+        ];
+        format!(
+            "<div class=\"board-foot\"><div class=\"board-text\">{}<p class=\"board-words\" role=\"status\">{words}</p></div><div class=\"board-buttons\">{}</div></div>",
+            self.rule(),
+            buttons.concat()
+        )
+    }
+}
+
+fn hint_button() -> String {
+    format!(
+        "<button type=\"button\" class=\"button\" name=\"hint\">{}</button>",
+        label(|lang| PuzzleLabels::of(lang).hint)
+    )
+}
+
+fn next_title(lang: Lang) -> String {
+    let scenario = parse(PUZZLES[1].text()).expect("a built-in puzzle");
+    let title = bilingual(lang, &scenario.title).unwrap_or(ShellLabels::of(lang).untitled);
+    escaped(&fill(PuzzleLabels::of(lang).next, &[("title", &title)]))
+}

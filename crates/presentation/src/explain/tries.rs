@@ -1,0 +1,179 @@
+//! Explains a try at a puzzle. The explanation begins with what the player did, and names every edit.
+
+use super::chain::ChainWriter;
+use crate::i18n::Lang;
+use crate::i18n::chain::EditSteps;
+use crate::i18n::facts::sentence;
+use crate::i18n::fill::fill;
+use crate::i18n::naming::command_name;
+use crate::i18n::navigation::GreetingWords;
+use crate::i18n::plain::reworded;
+use crate::i18n::puzzles::PuzzleLabels;
+use crate::i18n::shell::bilingual;
+use paxos_engine::node::{Kind, NodeId};
+use paxos_engine::sim::{Command, MessageName, Mishap};
+use paxos_session::history::commands::RunCommand;
+use paxos_session::history::value_colors::Hue;
+use paxos_session::puzzles::PuzzleView;
+use paxos_session::scenario::Expectation;
+use paxos_session::why::{Chain, Link};
+use paxos_session::{RunHistory, Session, WrittenView};
+
+/// What to say about a try that has ended.
+#[derive(Clone, Default, PartialEq, Debug)]
+pub struct Report {
+    /// Takes the goal's place after a win.
+    pub cheer: String,
+    /// What the player did.
+    pub edits: String,
+    /// After a miss, what has happened instead.
+    pub instead: String,
+    pub takeaway: String,
+    /// The sentences of the chain.
+    pub steps: Vec<String>,
+}
+
+impl Report {
+    pub fn new(run: &Session, puzzle: &PuzzleView, chain: Option<&Chain>, lang: Lang) -> Self {
+        let outline = run.outline();
+        let Some(history) = outline.history() else { return Self::default() };
+        let writer = ChainWriter::for_settings(&run.scenario().settings, lang);
+        let mut own = history.commands();
+        own.retain(|it| puzzle.own_lines.contains(&it.line));
+        let takeaway = run.scenario().takeaway().and_then(|text| bilingual(lang, text));
+        Self {
+            cheer: cheer(run, puzzle, lang),
+            edits: what_you_did(run, history, &own, writer),
+            instead: if puzzle.is_solved { String::new() } else { what_happened(run, puzzle, chain, lang) },
+            takeaway: takeaway.unwrap_or_default().to_owned(),
+            steps: chain.iter().flat_map(|chain| &chain.links).map(|link| told(run, link, writer)).collect(),
+        }
+    }
+}
+
+/// Returns the sentence of a step, which says "you" if the step is an edit of the user's.
+pub fn told(run: &Session, link: &Link, writer: ChainWriter) -> String {
+    let (outline, own_lines) = (run.outline(), run.own_lines());
+    let commands = outline.history().map(RunHistory::commands).unwrap_or_default();
+    let is_step =
+        |it: &RunCommand<'_>| it.message.map_or(it.event == link.step.event, |id| link.messages.first() == Some(&id));
+    match commands.iter().any(|it| own_lines.contains(&it.line) && is_step(it)) {
+        true => writer.own_sentence(&link.step),
+        false => writer.sentence(&link.step),
+    }
+}
+
+fn cheer(run: &Session, puzzle: &PuzzleView, lang: Lang) -> String {
+    let words = PuzzleLabels::of(lang);
+    match &puzzle.goals[..] {
+        [goal] if matches!(goal.expectation, Expectation::Chosen(_)) => {
+            let fact = plain_sentence(run, std::slice::from_ref(&goal.expectation), lang);
+            fill(words.cheer, &[("fact", &fact.trim_end_matches(['.', '。']))])
+        }
+        _ => words.solved.to_owned(),
+    }
+}
+
+fn plain_sentence(run: &Session, facts: &[Expectation], lang: Lang) -> String {
+    let settings = &run.scenario().settings;
+    let text = reworded(&sentence(lang, settings, facts), settings.plain_terms(), lang);
+    // A colour is a word of the language, so it begins a sentence with a capital. Other values keep their spelling.
+    match text.strip_prefix('“').and_then(|rest| rest.split_once('”')) {
+        Some((value, rest)) if lang == Lang::En && value.is_ascii() && Hue::named(value).is_some() => {
+            format!("“{}{}”{rest}", value[..1].to_uppercase(), &value[1..])
+        }
+        _ => text,
+    }
+}
+
+/// Says what is true in place of the first goal that is missed, and whether the edits had a part in that.
+fn what_happened(run: &Session, puzzle: &PuzzleView, chain: Option<&Chain>, lang: Lang) -> String {
+    let words = PuzzleLabels::of(lang);
+    let facts = |puzzle: &PuzzleView| puzzle.missed_goal().map(|goal| goal.facts.clone()).unwrap_or_default();
+    let last = chain.and_then(|chain| chain.links.last());
+    let is_late = last.zip(puzzle.first_effect).is_some_and(|(last, effect)| last.step.event < effect);
+    let remark = match run.untouched().puzzle().is_some_and(|before| facts(&before) == facts(puzzle)) {
+        true if is_late => words.too_late,
+        true => words.unchanged,
+        false => "",
+    };
+    joined(lang, &plain_sentence(run, &facts(puzzle), lang), &fill(remark, &[("count", &puzzle.edit_count())]))
+}
+
+pub fn joined(lang: Lang, first: &str, second: &str) -> String {
+    [first, second].join(lang.pick(" ", "")).trim().to_owned()
+}
+
+fn what_you_did(run: &Session, history: RunHistory<'_>, own: &[RunCommand<'_>], writer: ChainWriter) -> String {
+    let words = EditSteps::of(writer.lang);
+    let mut in_order: Vec<&RunCommand<'_>> = own.iter().collect();
+    in_order.sort_by_key(|it| it.message.and_then(|id| history.message(id)).map_or(it.event, |trace| trace.sent_by));
+    // A restart includes the crash right before it.
+    let begins_reboot = |it: &RunCommand<'_>| {
+        own.iter().any(|next| {
+            next.line == it.line + 1
+                && matches!((it.command, next.command), (Command::Crash(one), Command::Restart(other)) if one == other)
+        })
+    };
+    let deeds: Vec<String> =
+        in_order.iter().filter(|it| !begins_reboot(it)).map(|it| deed(it.command, writer)).collect();
+    let Some((last, others)) = deeds.split_last() else { return String::new() };
+    let deeds = match others {
+        [] => last.clone(),
+        _ => fill(words.and, &[("others", &others.join(words.comma)), ("last", last)]),
+    };
+    let dropped = if let [only] = own { only.message.filter(|id| only.drops(*id)) } else { None };
+    let text = match dropped.and_then(|id| effect_of_drop(run, history, id, writer)) {
+        Some(effect) => fill(words.you_did_so, &[("deeds", &deeds), ("effect", &effect)]),
+        None => fill(words.you_did, &[("deeds", &deeds)]),
+    };
+    writer.plainly(&text)
+}
+
+/// Says in the past tense what somebody did with a command, as in "dropped n1’s accept to n2".
+pub fn deed(command: &Command, writer: ChainWriter) -> String {
+    let (words, greeting) = (EditSteps::of(writer.lang), GreetingWords::of(writer.lang));
+    let about = |template, node: NodeId| fill(template, &[("node", &node)]);
+    match command {
+        _ if let Some((message, mishap)) = command.awaited() => {
+            let template = if matches!(mishap, Mishap::Delay(_)) { words.delayed } else { words.dropped };
+            writer.about_awaited(template, &message)
+        }
+        Command::Drop(message) => writer.about_message(words.dropped, message),
+        Command::Propose { node, value, .. } => fill(
+            if node.is_client() { greeting.sent } else { greeting.proposed },
+            &[("node", node), ("value", &value.as_str())],
+        ),
+        Command::Crash(node) => about(words.crashed, *node),
+        Command::Restart(node) => about(words.restarted, *node),
+        Command::Wipe(node) => about(words.wiped, *node),
+        Command::Pause { node, .. } => about(words.paused, *node),
+        Command::Isolate(node) => about(words.isolated, *node),
+        _ => fill(words.gave, &[("command", &command_name(writer.lang, command))]),
+    }
+}
+
+/// Says what the receiver did with a message in the untouched run, and now never does.
+fn effect_of_drop(run: &Session, history: RunHistory<'_>, id: u32, writer: ChainWriter) -> Option<String> {
+    let words = EditSteps::of(writer.lang);
+    let trace = history.message(id).filter(|_| !writer.protocol.keeps_log())?;
+    let MessageName { to, label, .. } = trace.name;
+    let old = run.untouched().outline();
+    let before = old.history()?;
+    let sends = |history: RunHistory<'_>, kinds: &[Kind]| {
+        history
+            .messages()
+            .any(|it| it.name.from == to && it.name.label.ballot == label.ballot && kinds.contains(&it.name.label.kind))
+    };
+    let is_vote = |write: &WrittenView| matches!(write, WrittenView::Voted(_, vote) if Some(&vote.value) == trace.content.value.as_ref());
+    let votes =
+        |history: RunHistory<'_>| history.events().any(|it| it.node == Some(to) && it.written.iter().any(is_vote));
+    let template = match label.kind {
+        Kind::Prepare if sends(before, &[Kind::Promise]) && !sends(history, &[Kind::Promise]) => words.never_answers,
+        Kind::Promise if sends(before, &[Kind::Accept]) && !sends(history, &[Kind::Accept]) => words.waits,
+        Kind::Accept if votes(before) && !votes(history) => words.never_votes,
+        _ => return None,
+    };
+    let value = trace.content.value.as_ref().map(|value| value.as_str()).unwrap_or_default();
+    Some(fill(template, &[("node", &to), ("value", &value)]))
+}

@@ -1,0 +1,211 @@
+//! Checks that the puzzles bring one term at a time, and that their pictures keep still under an edit.
+
+use paxos_presentation::course::puzzles::{ENDINGS, PUZZLES, Puzzle};
+use paxos_presentation::drawing::flow::{
+    Chart, ChartOptions, Frame, LargeChart, LargePicture, Layout, Tense, thumbnail,
+};
+use paxos_presentation::drawing::logs::Cluster;
+use paxos_presentation::drawing::points::Point;
+use paxos_presentation::drawing::stage::figure::Figure;
+use paxos_presentation::explain::tries::Report;
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::shell::bilingual;
+use paxos_session::edits::Edit;
+use paxos_session::puzzles::PuzzleSearch;
+use paxos_session::scenario::{EditKind, parse};
+use paxos_session::{Session, Slice};
+use std::collections::BTreeSet;
+
+const SIZES: [(f64, f64); 2] = [(1_366.0, 480.0), (390.0, 440.0)];
+
+fn open(puzzle: &Puzzle) -> (Session, PuzzleSearch) {
+    let run = Session::new(parse(puzzle.text()).expect(puzzle.id));
+    let mut search = PuzzleSearch::new(&run).expect("a puzzle");
+    search.advance(&mut Slice::endless());
+    (run, search)
+}
+
+fn solved(run: &Session, search: &PuzzleSearch) -> Option<Session> {
+    run.clone().with_edits(&search.solutions().first()?.moves).ok()
+}
+
+/// Returns the run with each single drop or delay that the budget allows.
+fn single_edits(run: &Session) -> Vec<Session> {
+    let longest = run.puzzle().expect("a puzzle").budget.ticks(EditKind::Delay);
+    let count = run.outline().history().expect("a short run").message_count() as u32;
+    let edited = |edit: Edit| {
+        let mut run = run.clone();
+        run.edit(&edit).ok().map(|()| run)
+    };
+    (0..count).flat_map(|id| [Edit::Drop(id), Edit::Delay(id, longest.max(1))]).filter_map(edited).collect()
+}
+
+fn chart(run: &Session, lang: Lang) -> Chart {
+    let (puzzle, outline) = (run.puzzle().expect("a puzzle"), run.outline());
+    let history = outline.history().expect("a short run");
+    let mut options = ChartOptions::new(&run.view(), puzzle.start..history.event_count(), lang);
+    options.end_tick = outline.end;
+    options.own_lines = Some(puzzle.own_lines.into());
+    Chart::new(history, &options)
+}
+
+fn layouts(untouched: &Session, run: &Session, (width, height): (f64, f64), lang: Lang) -> [Layout; 2] {
+    let base = chart(untouched, lang);
+    let frame = Frame::new(width, height, &base);
+    let base = Layout::new(base, frame);
+    let replayed = base.replayed(chart(run, lang));
+    [base, replayed]
+}
+
+fn large(untouched: &Session, run: &Session, (width, height): (f64, f64), lang: Lang) -> LargePicture {
+    let [untouched, run] = [untouched, run].map(|run| LargeChart::new(run, lang).expect("a puzzle"));
+    LargePicture::new(&untouched, &run, Point::new(width, height), None, None)
+}
+
+fn figures(untouched: &Session, run: &Session, size: (f64, f64), lang: Lang) -> Vec<Figure> {
+    if LargeChart::suits(untouched) {
+        let picture = large(untouched, run, size, lang);
+        return [picture.run, picture.winners, picture.edits]
+            .into_iter()
+            .chain(picture.targets.into_iter().map(|it| it.figure))
+            .collect();
+    }
+    let [_, layout] = layouts(untouched, run, size, lang);
+    let (whole, outline) = (0.0..layout.length, run.outline());
+    let end = Cluster::at(outline.history().expect("a short run"), layout.chart.events.end);
+    vec![layout.sheet(&whole, Tense::Past, &[]), layout.overlay(&whole, usize::MAX, &[]), layout.heads(&end, None)]
+}
+
+/// Returns everything that the player reads during one try.
+fn texts(untouched: &Session, run: &Session, search: &PuzzleSearch, lang: Lang) -> Vec<String> {
+    let puzzle = run.puzzle().expect("a puzzle");
+    let turn = run.puzzle_chain(&puzzle, search);
+    let report = Report::new(run, &puzzle, turn.as_ref().map(|turn| &turn.chain), lang);
+    let scenario = untouched.scenario();
+    let written = scenario.body.iter().filter_map(|line| line.what.shown_text()).chain([&scenario.about]);
+    let mut all: Vec<String> = written.filter_map(|text| bilingual(lang, text)).map(str::to_owned).collect();
+    all.extend([report.cheer, report.edits, report.instead, report.takeaway]);
+    all.extend(report.steps);
+    all.extend(
+        SIZES
+            .into_iter()
+            .flat_map(|size| figures(untouched, run, size, lang))
+            .flat_map(|it| it.texts)
+            .map(|it| it.text),
+    );
+    all
+}
+
+fn uses(text: &str, term: &str) -> bool {
+    let text = text.to_lowercase();
+    text.match_indices(&term.to_lowercase()).any(|(at, _)| !text[..at].ends_with(|it: char| it.is_ascii_alphabetic()))
+}
+
+#[test]
+fn no_puzzle_uses_the_term_of_a_later_one() {
+    let mut early = BTreeSet::new();
+    for (index, puzzle) in PUZZLES.iter().enumerate() {
+        let (untouched, search) = open(puzzle);
+        let later: Vec<_> = PUZZLES[index + 1..].iter().filter(|other| other.group == puzzle.group).collect();
+        let tries = single_edits(&untouched).into_iter().chain(solved(&untouched, &search)).chain([untouched.clone()]);
+        for (run, lang) in tries.flat_map(|run| Lang::ALL.map(|lang| (run.clone(), lang))) {
+            for text in texts(&untouched, &run, &search, lang) {
+                let found = later.iter().map(|other| other.term.get(lang)).filter(|term| uses(&text, term));
+                early.extend(found.map(|term| format!("{}, {term}: {text}", puzzle.id)));
+            }
+        }
+    }
+    assert!(early.is_empty(), "{}", Vec::from_iter(early).join("\n"));
+}
+
+#[test]
+fn each_rule_marks_its_own_term_and_nothing_else() {
+    for (puzzle, lang) in PUZZLES.iter().flat_map(|puzzle| Lang::ALL.map(|lang| (puzzle, lang))) {
+        let scenario = parse(puzzle.text()).expect(puzzle.id);
+        let rule = bilingual(lang, &scenario.about).expect("a rule").to_lowercase();
+        assert_eq!(Vec::from_iter(rule.split("**").skip(1).step_by(2)), [puzzle.term.get(lang).to_lowercase()]);
+    }
+}
+
+#[test]
+fn the_first_puzzles_have_few_arrows_and_one_solution() {
+    let large: Vec<_> = PUZZLES.iter().map(open).filter(|(run, _)| LargeChart::suits(run)).collect();
+    let counts = |(run, _): &(Session, PuzzleSearch)| {
+        let tries = single_edits(run);
+        let wins = tries.iter().filter(|it| it.puzzle().is_some_and(|it| it.is_solved)).count();
+        (self::large(run, run, SIZES[1], Lang::En).targets.len(), tries.len(), wins)
+    };
+    assert_eq!(large.iter().map(counts).collect::<Vec<_>>(), [(4, 4, 1), (4, 4, 1), (7, 7, 1)]);
+}
+
+#[test]
+fn each_try_at_the_first_puzzle_says_what_the_player_did() {
+    let (untouched, search) = open(&PUZZLES[0]);
+    let report = |run: &Session| {
+        let puzzle = run.puzzle().expect("a puzzle");
+        let turn = run.puzzle_chain(&puzzle, &search).expect("a chain");
+        let report = Report::new(run, &puzzle, Some(&turn.chain), Lang::En);
+        format!("{} {}", report.edits, if puzzle.is_solved { report.cheer } else { report.instead })
+    };
+    assert_eq!(
+        single_edits(&untouched).iter().map(report).collect::<Vec<_>>(),
+        [
+            "You dropped n1’s call to vote to n2, so n2 never votes for “blue”. “Green” wins!",
+            "You dropped n3’s question to n2, so n2 never answers it. “Blue” wins. That was settled before your edit.",
+            "You dropped n2’s answer to n3, so n3 just waits. “Blue” wins. That was settled before your edit.",
+            "You dropped n3’s call to vote to n2. “Blue” wins. That was settled before your edit.",
+        ]
+    );
+}
+
+#[test]
+fn a_solution_keeps_the_scale_before_its_first_edit_and_the_size_of_a_picture_that_fits() {
+    for puzzle in PUZZLES {
+        let (untouched, search) = open(puzzle);
+        let Some(run) = solved(&untouched, &search) else { continue };
+        let first_effect = run.puzzle().and_then(|it| it.first_effect).expect("an edit");
+        let ticks: Vec<u64> =
+            run.outline().history().expect("a short run").moments().iter().map(|it| it.tick).collect();
+        let earlier = ticks.iter().filter(|tick| **tick < ticks[first_effect]);
+        for size in SIZES {
+            let [base, replayed] = layouts(&untouched, &run, size, Lang::En);
+            let moved = earlier.clone().find(|tick| (base.place_of(**tick) - replayed.place_of(**tick)).abs() > 1.0);
+            assert_eq!(moved, None, "{} at {size:?}", puzzle.id);
+            assert!(base.scrolls() || size.0 < 600.0 || !replayed.scrolls(), "{} at {size:?}", puzzle.id);
+        }
+    }
+}
+
+#[test]
+fn the_reasons_are_the_same_within_a_protocol_and_only_an_impossible_puzzle_has_a_right_one() {
+    for ending in &ENDINGS {
+        let mut lists = BTreeSet::new();
+        for puzzle in ending.puzzles() {
+            let run = Session::new(parse(puzzle.text()).expect(puzzle.id));
+            let reasons: Vec<_> = run.scenario().obstacles().collect();
+            let is_solvable = run.puzzle().expect("a puzzle").is_called_solvable;
+            assert_eq!(reasons.len(), if puzzle.number() < 9 { 0 } else { 3 }, "{}", puzzle.id);
+            assert_eq!(reasons.iter().filter(|it| it.is_right).count(), usize::from(!is_solvable), "{}", puzzle.id);
+            lists.insert(reasons.iter().map(|it| format!("{:?}", it.text)).collect::<String>());
+        }
+        assert_eq!(lists.iter().filter(|list| !list.is_empty()).count(), 1, "{}", ending.title.en);
+    }
+}
+
+#[test]
+fn each_takeaway_of_an_ending_shows_a_solution() {
+    for takeaway in ENDINGS.iter().flat_map(|ending| &ending.takeaways) {
+        let run = takeaway.run(true).unwrap_or_else(|| panic!("{}", takeaway.puzzle().id));
+        let puzzle = run.puzzle().expect("a puzzle");
+        assert_eq!(puzzle.is_solved, puzzle.is_called_solvable, "{}", takeaway.puzzle().id);
+        assert!(thumbnail(&run, None).is_some_and(|figure| figure.paths.len() > 2));
+    }
+}
+
+#[test]
+fn a_stale_read_shows_its_value() {
+    let (untouched, search) = open(Puzzle::named("stale-read").expect("a puzzle"));
+    let run = solved(&untouched, &search).expect("a solution");
+    let answers = |run| texts(&untouched, run, &search, Lang::En);
+    assert!(answers(&untouched).contains(&"new".to_owned()) && answers(&run).contains(&"no value".to_owned()));
+}

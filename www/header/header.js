@@ -1,0 +1,114 @@
+// @ts-check
+// Operates the header of every page. It runs before the first paint, and sets the language and the theme.
+//
+// The app and the viewer hear of each choice through the event `paxos-chosen` (src/page/widgets/site_header.rs).
+(() => {
+  "use strict";
+
+  const page = document.documentElement;
+  /** Such a page has its texts in both languages. Any other has one language, and perhaps a translation. */
+  const isBilingual = page.hasAttribute("data-bilingual");
+
+  /** @param {string} key */
+  function read(key) {
+    try {
+      return localStorage.getItem(key);
+    } catch {
+      return null;
+    }
+  }
+
+  /** Without storage, the choice lasts until the next page. @param {(storage: typeof window) => void} change */
+  function store(change) {
+    try {
+      change(window);
+    } catch {
+      // The browser forbids storage.
+    }
+  }
+
+  /** @param {string} choice */
+  function tell(choice) {
+    dispatchEvent(new CustomEvent("paxos-chosen", { detail: choice }));
+  }
+
+  function preferredLanguage() {
+    const known = [read("paxos-lang"), ...navigator.languages].find((tag) => /^(en|zh)([-_]|$)/i.test(tag ?? ""));
+    return /^zh/i.test(known ?? "") ? "zh-Hans" : "en";
+  }
+
+  /** @param {string | null} theme */
+  function showTheme(theme) {
+    if (theme === "light" || theme === "dark") page.dataset.theme = theme;
+    else delete page.dataset.theme;
+  }
+
+  /** @param {string} theme */
+  function chooseTheme(theme) {
+    showTheme(theme);
+    store(({ localStorage }) => (theme === "auto" ? localStorage.removeItem("paxos-theme") : localStorage.setItem("paxos-theme", theme)));
+    tell(`theme ${theme}`);
+  }
+
+  /** @param {HTMLElement} header */
+  function operate(header) {
+    const menu = /** @type {HTMLDetailsElement} */ (header.querySelector(".site-menu"));
+    const translation = header.querySelector("a.site-language")?.getAttribute("href");
+    const language = () => header.lang || page.lang;
+    // The manual has no translation, but its header speaks the reader's language.
+    if (!isBilingual && !translation) header.lang = preferredLanguage();
+
+    /** @param {string} tag */
+    function chooseLanguage(tag) {
+      store(({ localStorage }) => localStorage.setItem("paxos-lang", tag));
+      if (translation) return location.assign(translation);
+      (isBilingual ? page : header).lang = tag;
+      tell(tag);
+    }
+
+    /** @param {MouseEvent} event */
+    function onClick(event) {
+      const target = /** @type {Element} */ (event.target);
+      const link = target.closest("a, .site-language");
+      if (!link || link.closest("#page-controls, #page-skip") || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      menu.open = false;
+      if (link.matches(".site-brand")) {
+        // Otherwise this tab would skip the front page.
+        store(({ sessionStorage }) => sessionStorage.removeItem("paxos-just-play"));
+      } else if (link.matches(".site-language")) {
+        event.preventDefault();
+        chooseLanguage(language() === "en" ? "zh-Hans" : "en");
+      } else if (link.matches(".site-keys") && page.dataset.screen === "app") {
+        event.preventDefault();
+        tell("keys");
+      } else if (link.matches("[data-place=operate][aria-current]")) {
+        // The link would discard the plan or the files.
+        event.preventDefault();
+      }
+    }
+
+    header.addEventListener("click", onClick);
+    menu.addEventListener("toggle", () => {
+      const chosen = [language(), page.dataset.theme ?? "auto"];
+      for (const input of menu.querySelectorAll("input")) input.checked = chosen.includes(input.value);
+    });
+    menu.addEventListener("change", ({ target }) => {
+      const { name, value } = /** @type {HTMLInputElement} */ (target);
+      (name === "theme" ? chooseTheme : chooseLanguage)(value);
+    });
+    menu.addEventListener("keydown", (event) => {
+      // The app has keys of its own.
+      if (menu.open || event.key === " ") event.stopPropagation();
+      if (event.key !== "Escape") return;
+      menu.open = false;
+      menu.querySelector("summary")?.focus();
+    });
+    for (const kind of ["click", "focusin"]) {
+      addEventListener(kind, ({ target }) => (menu.open &&= target !== menu && target instanceof Node && menu.contains(target)));
+    }
+  }
+
+  showTheme(read("paxos-theme"));
+  if (isBilingual) page.lang = preferredLanguage();
+  document.addEventListener("readystatechange", () => operate(/** @type {HTMLElement} */ (document.querySelector(".site-header"))), { once: true });
+})();

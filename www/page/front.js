@@ -1,0 +1,98 @@
+// @ts-check
+// Operates the front page, which is the first puzzle. The build has drawn every try (crates/plain-pages/src/front.rs),
+// so a tap needs no program.
+(() => {
+  "use strict";
+
+  /** As long as the animation `sweep` in board.css. */
+  const SWEEP_MILLISECONDS = 2600;
+  const PROGRESS_KEY = "paxos-course-1";
+  const front = /** @type {HTMLElement} */ (document.getElementById("paxos-front"));
+  const boards = [...front.querySelectorAll("section")];
+  const shown = () => boards.find((board) => !board.hidden);
+  let timer = 0;
+  let hints = 0;
+
+  /** Focuses the first match that the language and the width leave visible. @param {string} selector */
+  function focus(selector) {
+    const visible = [...(shown()?.querySelectorAll(selector) ?? [])].find((element) => element.getClientRects().length > 0);
+    /** @type {HTMLElement | undefined} */ (visible)?.focus({ preventScroll: true });
+  }
+
+  /** @param {string | undefined} name */
+  function show(name) {
+    clearTimeout(timer);
+    for (const board of boards) {
+      board.hidden = board.dataset.try !== name;
+      board.classList.remove("is-sweeping", "is-copied");
+    }
+  }
+
+  function endSweep() {
+    clearTimeout(timer);
+    shown()?.classList.remove("is-sweeping");
+    focus(".primary");
+  }
+
+  /** @param {string} line */
+  function record(line) {
+    try {
+      const progress = localStorage.getItem(PROGRESS_KEY) ?? "";
+      if (!progress.includes(line)) localStorage.setItem(PROGRESS_KEY, line + progress);
+    } catch {
+      // The app warns about storage when the next puzzle is solved.
+    }
+  }
+
+  /** @param {string | undefined} name */
+  function drop(name) {
+    show(name);
+    const board = shown();
+    if (board?.dataset.done) record(`done ${board.dataset.done}\n`);
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) return endSweep();
+    board?.classList.add("is-sweeping");
+    timer = setTimeout(endSweep, SWEEP_MILLISECONDS);
+  }
+
+  /** @param {MouseEvent} event */
+  function startOver(event) {
+    show("start");
+    // A click by key has no count.
+    focus(event.detail === 0 ? ".large-target" : ".board-picture");
+  }
+
+  async function share() {
+    const address = location.href.split("#")[0];
+    const field = shown()?.querySelector("input");
+    if (!field) return;
+    field.value = address;
+    field.hidden = await (navigator.clipboard?.writeText(address).then(() => true, () => false) ?? false);
+    shown()?.classList.add("is-copied");
+    field.select();
+  }
+
+  /** @param {MouseEvent} event */
+  function onClick(event) {
+    const target = /** @type {Element} */ (event.target);
+    const arrow = /** @type {SVGElement | null} */ (target.closest("[data-drop]"));
+    const button = target.closest("button")?.name;
+    if (shown()?.classList.contains("is-sweeping")) endSweep();
+    else if (arrow) drop(arrow.dataset.drop);
+    else if (button === "again") startOver(event);
+    else if (button === "share") share();
+    else if (button === "hint") {
+      front.dataset.hints = String(Math.min(++hints, 2));
+      startOver(event);
+    }
+  }
+
+  front.addEventListener("click", onClick);
+  performance.mark("paxos-listening");
+  addEventListener("keydown", (event) => {
+    const arrow = event.target instanceof SVGElement ? event.target.dataset.drop : undefined;
+    if (shown()?.classList.contains("is-sweeping")) endSweep();
+    else if (arrow && (event.key === "Enter" || event.key === " ")) drop(arrow);
+    else return;
+    event.preventDefault();
+  });
+})();
