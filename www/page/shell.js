@@ -16,6 +16,8 @@
   /** The build lists the addresses that have a poster, with spaces around each. */
   const POSTERS = "__POSTERS__";
   let hasApp = false;
+  /** @type {HTMLElement | null} */
+  let front = null;
   /** The choices made before the app arrived. Storage may have refused them. @type {{ lang?: string, theme?: string, play?: string }} */
   const early = {};
 
@@ -136,6 +138,10 @@
     for (const told of isStart ? [early.lang, early.theme, choice] : []) if (told) tellApp(told);
     if (place !== "welcome") show("app");
     else if (!choice) show("welcome");
+    // Its hidden pictures have the class names of the app's own.
+    front ??= document.getElementById("paxos-front");
+    if (place !== "welcome") front?.remove();
+    else if (front && !front.isConnected) document.body.append(front);
   }
 
   if (isFrame) setAppearanceOfFrame();

@@ -44,6 +44,12 @@ pub async fn open_branches(page: &Page) -> Result<String> {
     page.text_of(&format!("return document.querySelector('{HISTORY}').textContent")).await
 }
 
+/// Opens the strip's list of outcomes, as soon as no chain takes its place.
+pub async fn open_outcomes(page: &Page) -> Result<()> {
+    page.until("the strip offers the outcomes", "return document.querySelector('.outcomes-button')").await?;
+    page.script(OPEN, vec![json!(".outcomes-button")]).await.map(drop)
+}
+
 /// Chooses a language or a theme in the header, and closes its menu again.
 pub async fn choose_setting(page: &Page, name: &str) -> Result<()> {
     page.script("document.querySelector('.site-menu summary').click()", vec![]).await?;

@@ -233,7 +233,7 @@ impl<'a> Board<'a> {
             );
             (format!("<strong>{failed} </strong>{edits}<span>{instead}</span>"), self.rule(), hint_button() + &again)
         };
-        let class = if self.puzzle.is_solved { "board-foot has-steps" } else { "board-foot" };
+        let class = if self.puzzle.is_solved { "board-foot has-steps steps-start-with-you" } else { "board-foot" };
         format!(
             "<div class=\"{class}\"><div class=\"board-text\"><p class=\"board-words\" id=\"front-words-{id}\">{words}</p>{steps}</div><div class=\"board-buttons\">{buttons}</div></div>"
         )

@@ -58,6 +58,11 @@ impl RunController {
         self.dispatch(RunAction::OpenExample(Box::new(scenario)));
     }
 
+    pub fn make_puzzle(&self) {
+        self.dispatch(PageAction::Dialog(None));
+        self.dispatch(RunAction::OpenDuel);
+    }
+
     pub fn back_to_previous(&self) {
         self.dispatch(RunAction::BackToPrevious);
     }

@@ -9,6 +9,7 @@ use crate::page::effects::RunController;
 use crate::page::state::PageState;
 use crate::page::state::arrangement::Arrangement;
 use crate::page::state::workbench::Picture;
+use paxos_presentation::i18n::navigation::NavigationWords;
 use yew::{Html, classes, html};
 
 /// Whether the page has the strip. A narrator or an exercise leaves it only the chains.
@@ -31,7 +32,7 @@ pub fn strip(controller: &RunController, page: &PageState, arrangement: Arrangem
         && page.offer().shows_run_bar
         && arrangement.picture != Picture::Both;
     html! {
-        <div id="strip" tabindex="-1" class={classes!("strip", has_chain.then_some("has-chain"), inquiry.keeps_colors().then_some("is-about-edit"))}>
+        <section id="strip" tabindex="-1" aria-label={NavigationWords::of(page.lang).strip} class={classes!("strip", has_chain.then_some("has-chain"), inquiry.keeps_colors().then_some("is-about-edit"))}>
             if holds_caption(page) { {caption(controller, page)} }
             if has_chain {
                 {dock(controller, page)}
@@ -41,6 +42,6 @@ pub fn strip(controller: &RunController, page: &PageState, arrangement: Arrangem
                     if has_verdict { {verdict_chip(controller, page)} }
                 </div>
             }
-        </div>
+        </section>
     }
 }

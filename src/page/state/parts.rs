@@ -235,7 +235,9 @@ impl AppState {
                     PartSet::of_first_link(&[link], self.conditions.loaded, &PartSet::of_scenario) | playground
                 }) | PartSet::of_stuck_code(visit)
             }
-            Action::Route(RouteAction::JustPlay) => PartSet::of_protocol(ProtocolName::default()) | playground,
+            Action::Route(RouteAction::JustPlay) | Action::Run(RunAction::OpenDuel) => {
+                PartSet::of_protocol(ProtocolName::default()) | playground
+            }
             Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {
                 PartSet::of_scenario(scenario) | playground
             }

@@ -55,5 +55,8 @@ pub(crate) fn is_in_lesson(element: &NodeRef) -> bool {
 
 fn size_of(element: &Element) -> Option<(f64, f64)> {
     let (width, height) = (element.client_width(), element.client_height());
-    (width > 0 && height > 0).then(|| (f64::from(width), f64::from(height)))
+    // These are rounded, and a picture that is half a pixel too large gets scroll bars.
+    let exact = element.get_bounding_client_rect();
+    let floor = |rounded: i32, exact: f64| f64::from(rounded) - f64::from(f64::from(rounded) > exact + 0.01);
+    (width > 0 && height > 0).then(|| (floor(width, exact.width()), floor(height, exact.height())))
 }

@@ -34,7 +34,7 @@ async fn visit(fixture: &Fixture, fragment: &str) -> Result<Rc<Page>> {
 
 async fn the_first_lesson_is_bare_and_ends_with_its_sentence(fixture: Fixture) -> Result<()> {
     const CONTROLS: &str = "return [...document.querySelectorAll('button, a, input, select')]
-        .filter((it) => it.offsetHeight > 0 && !it.closest('.skip-link, .course-bar, .stage-area, #narration'))
+        .filter((it) => it.offsetHeight > 0 && !it.closest('.site-header, .stage-area, #narration'))
         .map((it) => it.textContent).join()";
     const AFTER_GO_ON: &str = "document.querySelector('#go-on').click();
         return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))

@@ -132,8 +132,8 @@ async fn a_covered_run_plays(page: &Page) -> Result<()> {
     page.gone("dialog", DIALOG).await?;
     page.find("button", containing("one of the runs that were checked")).await?;
     // The notice with the same button disappears at the first step of playback.
-    page.click("button", "More").await?;
-    let settings = page.find("group", "More").await?;
+    page.click("button", containing("protocols and new runs")).await?;
+    let settings = page.find("group", containing("protocols and new runs")).await?;
     page.click_in(Some(&settings), "button", "Back to the previous run").await?;
     page.find("button", containing("Your own run")).await?;
     Ok(())

@@ -134,7 +134,11 @@ async fn progress_on_the_path_carries_over(fixture: Fixture) -> Result<()> {
     page.until("chapter 1 has no panels", "return !document.querySelector('#why, .diagram, .transport')").await?;
     expect_no_violation(&page, "in a lesson").await?;
     crate::menus::go_to_place(&page, "Learn").await?;
-    page.until("three lessons are finished", "return document.querySelectorAll('.pip.is-done').length === 3").await?;
+    page.until(
+        "two lessons of chapter 1 are finished",
+        "return document.querySelectorAll('.pip.is-done').length === 2",
+    )
+    .await?;
     expect_no_violation(&page, "in the contents").await?;
     crate::menus::go_to_place(&page, "Just play").await?;
     page.find("button", "Tools").await?;

@@ -120,6 +120,7 @@ async fn an_outcome_says_why(fixture: Fixture) -> Result<()> {
     page.press("Escape").await?;
     page.until("the chain closes", "return !document.querySelector('.is-explaining, .dock.is-open')").await?;
     page.click("button", "Flow").await?;
+    crate::menus::open_outcomes(&page).await?;
     page.click("button", "blue is chosen").await?;
     page.says("n1 and n2 vote for blue in 1.n1, so it is chosen.").await?;
     fixture.expect_no_errors(&page).await
@@ -185,7 +186,7 @@ async fn the_menu_sets_the_number_of_servers(fixture: Fixture) -> Result<()> {
     page.press("Enter").await?;
     page.until("the next offer has the focus", "return document.activeElement.textContent === 'Propose green'").await?;
     page.click("button", "Switch to Raft").await?;
-    page.find("button", "Raft 5 servers: protocols and examples").await?;
+    page.find("button", "Raft 5 servers: protocols and new runs").await?;
     page.until("the flow has the room", "return document.querySelector('.shows-only-flow .flow')").await?;
     fixture.expect_no_errors(&page).await
 }
@@ -318,7 +319,7 @@ async fn a_phone_shows_every_cluster_whole_and_drops_by_touch(fixture: Fixture) 
     page.tap("button", "Stage").await?;
     for protocol in ["Multi-Paxos", "Raft", "Zab", "ZooKeeper", "Paxos"] {
         page.click("button", &format!("Switch to {protocol}")).await?;
-        page.find("button", &format!("{protocol} 3 servers: protocols and examples")).await?;
+        page.find("button", &format!("{protocol} 3 servers: protocols and new runs")).await?;
         super::person::until_text(&page, &format!("what {protocol} hides"), HIDDEN, "").await?;
     }
     fixture.expect_no_errors(&page).await

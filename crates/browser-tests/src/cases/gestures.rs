@@ -195,7 +195,7 @@ async fn gestures_explain_crash_and_link(fixture: Fixture) -> Result<()> {
     let (now, state) = (moment(&page).await?, digest(&page).await?);
     // Drivers cannot read the clipboard.
     page.script("navigator.clipboard.writeText = async (text) => { window.__probe.copied = text }", vec![]).await?;
-    page.click("button", "This moment").await?;
+    page.click("button", "This step").await?;
     page.click("button", "Copy link to this moment").await?;
     page.says("Link copied.").await?;
     let link = page.text_of("return window.__probe.copied").await?;

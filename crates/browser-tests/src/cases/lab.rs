@@ -156,14 +156,14 @@ async fn switching_on_a_mistake_keeps_commands(fixture: Fixture) -> Result<()> {
 /// B opens the lab, Escape closes it, Space toggles a mistake, and Enter starts the run.
 async fn the_lab_by_keys(fixture: Fixture) -> Result<()> {
     let page = fixture.open_as(&Preferences { reduced_motion: true, ..Preferences::default() }, "index.html").await?;
-    tab_to(&page, "button More").await?;
+    tab_to(&page, "button Tools").await?;
     page.press("Enter").await?;
     tab_to(&page, "button Bug lab").await?;
     page.press("Enter").await?;
     page.find("dialog", LAB).await?;
     page.press("Escape").await?;
     page.gone("dialog", LAB).await?;
-    tab_to(&page, "button More").await?;
+    tab_to(&page, "button Tools").await?;
     page.press("b").await?;
     page.find("dialog", LAB).await?;
     tab_to(&page, "checkbox a ballot used twice").await?;

@@ -50,6 +50,7 @@ async fn a_figure_shows_its_steps_and_opens_one(fixture: Fixture) -> Result<()> 
     page.resize(720, 440).await?;
     page.until("the steps show the logs", HAS_STRIP).await?;
     expect_no_violation(&page, "with a strip of steps").await?;
+    crate::menus::open_outcomes(&page).await?;
     page.click("button", starts_with("n1 must discard")).await?;
     page.until("the step opens into the flow", "return document.querySelector('.flow-heads .entry-struck')").await?;
     page.click("button", "All steps").await?;
@@ -60,8 +61,10 @@ async fn a_figure_shows_its_steps_and_opens_one(fixture: Fixture) -> Result<()> 
 async fn a_remedy_ends_a_standstill(fixture: Fixture) -> Result<()> {
     let lines = "protocol raft\nat 0 fire n1\nat 100 crash n2\ncrash n3\npropose c1 \"x=1\"";
     let page = flow_of(&fixture, lines).await?;
+    crate::menus::open_outcomes(&page).await?;
     page.click("button", starts_with("c1 is still waiting")).await?;
     page.click("button", "Restart n2").await?;
+    crate::menus::open_outcomes(&page).await?;
     page.find("button", "x=1 is committed").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -161,9 +161,13 @@ async fn the_course_draws_with_only_its_own_parts(fixture: Fixture) -> Result<()
     let saving = format!("Object.defineProperty(navigator, 'connection', {{ value: {{ saveData: true }} }});{boot}");
     fixture.site.fail("boot.js", Fault::Other(saving.into_bytes()));
     let page = fixture.open("index.html#course").await?;
-    let links =
-        "return [...new Set([...document.querySelectorAll('.app a[href^=\"#course/\"]')].map((link) => link.hash))]";
-    let places: Vec<String> = serde_json::from_value(page.script(links, vec![]).await?)?;
+    let links = "return [...document.querySelectorAll('.app a[href^=\"#course/\"]')].map((link) => link.hash)";
+    let mut places = std::collections::BTreeSet::<String>::new();
+    for chapter in 1..=7 {
+        page.click("link", crate::page::starts_with(&format!("{chapter}. "))).await?;
+        page.find("heading", crate::page::starts_with(&format!("{chapter}. "))).await?;
+        places.extend(serde_json::from_value::<Vec<String>>(page.script(links, vec![]).await?)?);
+    }
     ensure!(places.len() > 50, "the contents list only {places:?}");
     for (index, place) in places.iter().enumerate() {
         page.goto(&fixture.site.url(&format!("index.html?{index}{place}"))).await?;

@@ -247,7 +247,7 @@ pub async fn open_log(page: &Page) -> Result<()> {
 /// Waits until the Why panel contains `text`.
 pub async fn why_says(page: &Page, text: &str) -> Result<()> {
     open_why(page).await?;
-    region_says(page, "complementary", "Why: the last step and the selection", text).await
+    region_says(page, "complementary", "This step: the last step and the selection", text).await
 }
 
 // ----- dialogs

@@ -97,11 +97,11 @@ async fn a_lesson_takes_a_drop_in_the_flow_and_leads_to_its_puzzle(fixture: Fixt
     expect_no_violation(&page, "with a verdict's chain").await?;
     page.click("button", "Try again").await?;
     page.until("the lesson ends", &go_on_to(".takeaway")).await?;
-    page.click("link", "Puzzle 1").await?;
+    page.click("link", "Puzzle 4").await?;
     page.click("button", "Hint").await?;
     page.click("button", "Hint").await?;
     stroke(&page, "mouse", &[point_on(&page, ".flow-marker", 0.6).await?]).await?;
-    page.click("link", "Go on learning").await?;
+    page.click("link", "Go on").await?;
     page.says("Lesson 1.8").await?;
     fixture.expect_no_errors(&page).await
 }

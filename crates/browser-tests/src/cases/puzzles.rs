@@ -99,15 +99,12 @@ async fn a_failed_try_is_explained_and_taken_back(fixture: Fixture) -> Result<()
 
 /// Makes different tries by keys until the puzzle takes a claim. Each drops or delays one message, or crashes a server.
 async fn fail_until_a_claim_is_offered(page: &Page, tries: &mut usize) -> Result<()> {
-    const MAX_TRIES: usize = 12;
+    const MAX_TRIES: usize = 24;
     while !page.has("button", "It can’t be done").await? {
         *tries += 1;
         ensure!(*tries <= MAX_TRIES, "no try leads to the claim: {}", hint(page).await?);
         page.script("document.querySelector('.flow-scroll').focus()", vec![]).await?;
-        page.press("Home").await?;
-        for _ in 0..*tries {
-            page.press("ArrowRight").await?;
-        }
+        page.press(if *tries % 4 == 0 { "ArrowDown" } else { "ArrowRight" }).await?;
         page.press("Enter").await?;
         page.settle().await?;
         page.script("document.querySelector('.flow-card button')?.click()", vec![]).await?;
@@ -158,8 +155,8 @@ async fn an_ending_leads_to_a_puzzle_of_ones_own(fixture: Fixture) -> Result<()>
     page.click("button", "Make a puzzle").await?;
     stroke(&page, "mouse", &[decider(&page).await?]).await?;
     open_dialog(&page, "Share", "Share").await?;
-    page.click("button", "Puzzle").await?;
-    page.find("button", "Copy puzzle").await?;
+    page.click("tab", "Puzzle").await?;
+    page.find("button", "Copy the puzzle’s link").await?;
     fixture.expect_no_errors(&page).await
 }
 
@@ -181,8 +178,8 @@ async fn a_run_is_sent_on_as_a_puzzle_and_its_solution_comes_back(fixture: Fixtu
     duel(&sender).await?;
     stroke(&sender, "mouse", &[decider(&sender).await?]).await?;
     open_dialog(&sender, "Share", "Share").await?;
-    sender.click("button", "Puzzle").await?;
-    let solver = follow(&fixture, &copied_by(&sender, "Copy puzzle").await?).await?;
+    sender.click("tab", "Puzzle").await?;
+    let solver = follow(&fixture, &copied_by(&sender, "Copy the puzzle’s link").await?).await?;
     solver.says("blue is chosen. Change the run so that green is chosen.").await?;
     click_the_mark(&solver).await?;
     solver.says("Like the sender, you needed one edit.").await?;

@@ -29,7 +29,7 @@ async fn enter(page: &Page, name: &str, text: &str) -> Result<()> {
 async fn the_first_screen_leads_to_a_plan_and_its_run(fixture: Fixture) -> Result<()> {
     let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&fixture.site.url("index.html")).await?;
-    page.click("link", "Plan a cluster").await?;
+    crate::menus::go_to_place(&page, "Operate").await?;
     page.click("radio", "2+1").await?;
     page.click("button", "Remove east").await?;
     page.says("All voters are in one site").await?;
@@ -41,7 +41,7 @@ async fn the_first_screen_leads_to_a_plan_and_its_run(fixture: Fixture) -> Resul
 async fn a_plan_is_compared_shared_and_watched(fixture: Fixture) -> Result<()> {
     let page = fixture.blank(&Preferences::default()).await?;
     page.goto(&fixture.site.url("index.html")).await?;
-    page.click("link", "Plan a cluster").await?;
+    crate::menus::go_to_place(&page, "Operate").await?;
     page.click("radio", "1+1+1").await?;
     enter(&page, "east ↔ west", "many").await?;
     page.says("“east ↔ west” needs a number").await?;

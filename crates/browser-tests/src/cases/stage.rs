@@ -31,6 +31,7 @@ async fn a_ladder_is_readable_at_every_size(fixture: Fixture) -> Result<()> {
     let page = fixture.open("index.html").await?;
     open_text(&page, TEXT).await?;
     step_to(&page, "100+1").await?;
+    page.click("button", "Stage").await?;
     until_text(&page, "the strongest channels of green and blue", STRONGEST_CHANNELS, "gb").await?;
     expect_no_violation(&page, "a ladder").await?;
     for (width, height) in [(1280, 800), (390, 844), (640, 400)] {

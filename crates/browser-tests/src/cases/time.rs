@@ -208,7 +208,7 @@ async fn the_gallery_opens_and_goes_back(fixture: Fixture) -> Result<()> {
     step_to(&page, "41+1").await?;
     open_dialog(&page, "Choose a scenario. Now open: Three servers agree", "Examples").await?;
     page.find("button", containing("Three servers agree open now")).await?;
-    page.fill("searchbox", "Search the scenarios", "duel ends").await?;
+    page.fill("searchbox", "Search the examples", "duel ends").await?;
     page.gone("button", containing("Three servers agree open now")).await?;
     open_run(&page, "Examples", containing("A duel, and how it ends")).await?;
     page.find("button", "Choose a scenario. Now open: A duel, and how it ends").await?;

@@ -31,6 +31,8 @@ pub struct Report {
     pub takeaway: String,
     /// The sentences of the chain.
     pub steps: Vec<String>,
+    /// Whether the first step is an edit of the player's.
+    pub starts_with_edit: bool,
 }
 
 impl Report {
@@ -47,20 +49,22 @@ impl Report {
             instead: if puzzle.is_solved { String::new() } else { what_happened(run, puzzle, chain, lang) },
             takeaway: takeaway.unwrap_or_default().to_owned(),
             steps: chain.iter().flat_map(|chain| &chain.links).map(|link| told(run, link, writer)).collect(),
+            starts_with_edit: chain.and_then(|chain| chain.links.first()).is_some_and(|link| is_own(run, link)),
         }
     }
 }
 
 /// Returns the sentence of a step, which says "you" if the step is an edit of the user's.
 pub fn told(run: &Session, link: &Link, writer: ChainWriter) -> String {
+    if is_own(run, link) { writer.own_sentence(&link.step) } else { writer.sentence(&link.step) }
+}
+
+fn is_own(run: &Session, link: &Link) -> bool {
     let (outline, own_lines) = (run.outline(), run.own_lines());
     let commands = outline.history().map(RunHistory::commands).unwrap_or_default();
     let is_step =
         |it: &RunCommand<'_>| it.message.map_or(it.event == link.step.event, |id| link.messages.first() == Some(&id));
-    match commands.iter().any(|it| own_lines.contains(&it.line) && is_step(it)) {
-        true => writer.own_sentence(&link.step),
-        false => writer.sentence(&link.step),
-    }
+    commands.iter().any(|it| own_lines.contains(&it.line) && is_step(it))
 }
 
 fn cheer(run: &Session, puzzle: &PuzzleView, lang: Lang) -> String {

@@ -8,7 +8,7 @@ use super::fill::catalogue;
 catalogue! {
     struct HtmlWords {
         headline: "How do computers agree?" | "多台计算机如何达成一致？",
-        lead: "Learn Paxos, Raft and ZooKeeper by breaking them." | "动手破坏 Paxos、Raft 和 ZooKeeper，从而学会它们。",
+        lead: "Learn Paxos, Raft and ZooKeeper by breaking them." | "亲手搞坏 Paxos、Raft 和 ZooKeeper，边玩边学。",
         first_puzzle: "Open the first puzzle" | "打开第一道谜题",
         learn_about: "Puzzles, lessons and code levels." | "谜题、课和关卡。",
         play_about: "A cluster to break, and examples." | "一个随你折腾的集群，以及示例。",

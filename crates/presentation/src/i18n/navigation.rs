@@ -10,6 +10,7 @@ catalogue! {
         cluster_size: "Servers" | "服务器数量",
         pictures: "What to show" | "显示内容",
         both: "Both" | "两者",
+        strip: "Explanation" | "解说",
         history: "Redo and branches" | "重做与分支",
         make_puzzle: "Drop a message so that the other value is chosen. Then press Share, and Puzzle." | "丢弃一条消息，让另一个值被选定。然后按“分享”，再按“谜题”。",
         ask_why: "This step" | "这一步",

@@ -17,6 +17,7 @@ catalogue! {
     pub struct PuzzleLink {
         puzzles: "Puzzles" | "谜题",
         all: "All puzzles" | "全部谜题",
+        make: "Make a puzzle" | "自己出题",
         number: "Puzzle {number}" | "谜题 {number}",
         number_of: "Puzzle {number} of {last}" | "谜题 {number} / {last}",
         after_lesson: "Now do it yourself:" | "现在自己试试：",
@@ -98,8 +99,10 @@ catalogue! {
         no_edits: "A puzzle is made from your own run. Drop or delay a message, or crash a server, so that the outcome changes. Then come back here."
             | "谜题来自你自己的运行。丢弃或延迟一条消息，或者让一台服务器崩溃，使结果发生改变，然后再回到这里。",
         is_task: "This run is a task already. Send it with its link." | "这次运行本身就是一道题，直接发送它的链接即可。",
-        copy_puzzle: "Copy puzzle" | "复制谜题",
-        as_puzzle_about: "Your friend gets this run without your {count:edit|# edits}. The goal: {goal}." | "朋友拿到的是去掉你的 {count} 处修改后的运行。目标：{goal}。",
+        copy_puzzle: "Copy the puzzle’s link" | "复制谜题链接",
+        try_it: "Try it in a new tab" | "在新标签页试玩",
+        from_duel: "Start with a duel" | "从一场争夺开始",
+        as_puzzle_about: "Your friend gets this run without your {count:edit|# edits}. The goal: {goal}." | "朋友会从你那 {count} 处修改之前的局面开始。目标：{goal}。",
         no_outcome: "Your edits change no outcome that a goal could state." | "你的修改没有改变任何可以作为目标的结果。",
         only_luck: "Your edits change the outcome only by luck, so nobody could work them out." | "你的修改只是碰巧改变了结果，别人无法推理出来。",
         too_large: "A puzzle can have at most {events} events, and {edits} edits of one kind." | "一道谜题最多只能有 {events} 个事件，每种修改最多 {edits} 处。",
@@ -128,7 +131,6 @@ catalogue! {
         share: "Share “{title}”" | "分享“{title}”",
         own: "Make your own." | "自己出一道。",
         own_about: "Break a run in Just play, and send it to a friend as a puzzle." | "在“自由探索”里破坏一次运行，再把它作为谜题发给朋友。",
-        make: "Make a puzzle" | "出一道谜题",
         lessons: "Next: the lessons" | "接下来：各课",
     }
 }

@@ -189,6 +189,7 @@ impl Witness<'_> {
             }
             Fact::Polls { .. } => self.sends(|it| it.name.label.kind == Kind::PreVote),
             Fact::Loses(ballot) => !self.is_own() && self.after().node(node).and_then(led_by) != Some(*ballot),
+            Fact::StepsDown(Abdication::Behind(_)) => self.after().node(node).and_then(led_by).is_none(),
             Fact::StepsDown(why) => {
                 let role = |view: View| view.node(node).and_then(led_by);
                 let is_outranked = |own: Ballot| !matches!(why, Abdication::Outranked(round) if *round < own.round);

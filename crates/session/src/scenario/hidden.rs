@@ -51,7 +51,7 @@ impl Hidden {
         self.has(kind.word())
     }
 
-    fn has_link(self, one: NodeId, other: NodeId) -> bool {
+    pub(crate) fn has_link(self, one: NodeId, other: NodeId) -> bool {
         self.words.contains(BOTH_WAYS) && self.has(&link_word(one, other))
     }
 

@@ -62,7 +62,7 @@ fn Contents(props: &ContentsProps) -> Html {
             <div class="learn-rail">
                 {field(&query, results.as_ref(), &on_query, lang)}
                 {outline.chapters(chapter)}
-                {outline.aside()}
+                {outline.aside(controller)}
             </div>
             <div class="learn-subject">
                 if query.chars().count() > MAX_QUERY_CHARS {

@@ -1,6 +1,7 @@
 //! The two halves of *Learn*: the list of chapters, and one chapter's puzzles, lessons and code levels side by side.
 
 use super::pictures::picture;
+use crate::page::effects::RunController;
 use crate::page::state::route::{CourseScreen, Link, ShortPath};
 use crate::page::state::storage::progress::Progress;
 use crate::page::widgets::icons::{Icon, icon};
@@ -67,7 +68,7 @@ impl Outline {
     }
 
     /// Renders the short paths, and the links to what belongs to no chapter.
-    pub fn aside(&self) -> Html {
+    pub fn aside(&self, controller: &RunController) -> Html {
         let (words, course) = (ContentsWords::of(self.lang), CourseWords::of(self.lang));
         let names = [
             (words.first_path, words.first_path_about),
@@ -84,6 +85,7 @@ impl Outline {
                 </nav>
                 <p>
                     <a href={CourseScreen::Puzzles.href()}>{PuzzleLink::of(self.lang).all}</a>
+                    <button type="button" onclick={controller.callback(RunController::make_puzzle)}>{PuzzleLink::of(self.lang).make}</button>
                     <a href={quiz.href()} title={fill(words.quiz_about, &[("count", &CourseScreen::quiz().count())])}>{course.quiz}</a>
                     <a href={CourseScreen::Glossary.href()}>{course.glossary}</a>
                 </p>

@@ -128,14 +128,16 @@ pub(super) fn use_coach(controller: &RunController, puzzle: &PuzzleView, version
     Coach { wishes, standing, finding: if is_midway { of_onward } else { of_whole }, failed_tries }
 }
 
-/// Two tries are the same if they have the same edits, in any order.
+/// A try need not use up the budget. Its further edits, in any order, don't make it a new one.
 #[hook]
 fn use_failed_tries(controller: &RunController, puzzle: &PuzzleView, version: u32) -> usize {
     let tries = use_mut_ref(Vec::<Vec<Command>>::new);
     *use_memo(version, |_| {
         let mut tries = tries.borrow_mut();
         let edits: Vec<Command> = controller.read(own_commands).into_iter().map(|(_, command)| command).collect();
-        if puzzle.has_failed() && !tries.iter().any(|known| edits.iter().all(|edit| known.contains(edit))) {
+        let is_known = edits.is_empty() || tries.iter().any(|known| edits.iter().all(|edit| known.contains(edit)));
+        if !puzzle.is_solved && !is_known {
+            tries.pop_if(|last| last.iter().all(|edit| edits.contains(edit)));
             tries.push(edits);
         }
         tries.len()

@@ -5,17 +5,14 @@ use crate::page::controls::hand_in::{HandInOutcome, copy_fragment};
 use crate::page::effects::RunController;
 use crate::page::panels::stage::figure::render_inline;
 use crate::page::state::route::{CourseScreen, Link};
-use crate::page::state::{Notice, live};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_without_terms;
-use paxos_engine::sim::Moment;
 use paxos_presentation::course::puzzles::{Ending, Takeaway};
 use paxos_presentation::drawing::flow::{THUMBNAIL_SIZE, thumbnail};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::puzzles::{EndingWords, PuzzleLabels};
-use paxos_session::Session;
+use paxos_presentation::i18n::puzzles::{EndingWords, PuzzleLabels, PuzzleLink};
 use paxos_session::puzzles::PuzzleSearch;
 use yew::prelude::*;
 
@@ -53,17 +50,11 @@ pub(super) fn EndingPage(&EndingProps { ref controller, ending, lang }: &EndingP
             </div>
             <div class="ending-foot">
                 <p><b>{words.own}</b>{" "}{words.own_about}</p>
-                <button type="button" class="button" onclick={controller.callback(make_puzzle)}>{icon(Icon::Piece)}{words.make}</button>
+                <button type="button" class="button" onclick={controller.callback(RunController::make_puzzle)}>{icon(Icon::Piece)}{PuzzleLink::of(lang).make}</button>
                 <a class="button primary" href={next.href()}>{way_on}{icon(Icon::Arrow)}</a>
             </div>
         </main>
     }
-}
-
-fn make_puzzle(controller: &RunController) {
-    controller.open_example(live::duel(controller.page().lang));
-    controller.seek(Moment::after_tick(controller.read(Session::outline).end));
-    controller.notify(Notice::MakePuzzle);
 }
 
 #[derive(Properties, PartialEq)]

@@ -42,7 +42,7 @@ pub(super) fn Foot(FootProps { now }: &FootProps) -> Html {
     let is_searching = matches!(standing, Standing::Hinted | Standing::Claimed) && now.is_searching();
     let steps = now.steps();
     html! {
-        <div class={classes!("board-foot", steps.as_ref().map(|_| "has-steps"), (standing == Standing::Open && now.puzzle.edit_count() == 0).then_some("is-open"))}>
+        <div class={classes!("board-foot", steps.as_ref().map(|_| "has-steps"), now.report.starts_with_edit.then_some("steps-start-with-you"), (standing == Standing::Open && now.puzzle.edit_count() == 0).then_some("is-open"))}>
             <p class="board-room" aria-hidden="true">{now.rules()}</p>
             <div class="board-text" ref={text} tabindex="0" role="group" aria-label={now.words().rules}>
                 <p id="puzzle-words" class="board-words" role="status" aria-busy={(is_searching || is_sweeping).to_string()}>

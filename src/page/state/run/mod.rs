@@ -41,6 +41,8 @@ pub enum RunAction {
     OpenExample(Box<Scenario>),
     /// Opens the run of a practice card, and offers the way back to that card.
     OpenFromCard(Box<Session>),
+    /// Opens a finished duel, and says how to make a puzzle of it.
+    OpenDuel,
     /// Like [`Self::Open`], for a run from the list of saved runs.
     OpenSaved(SavedRun),
     /// Like [`Self::Open`], for pasted or dropped text.
@@ -152,6 +154,12 @@ impl AppState {
                 self.open_unchanged(*session);
                 self.page.notice = None;
                 self.page.workbench.card = address.map(|address| (self.run.id, address));
+            }
+            RunAction::OpenDuel => {
+                let mut session = Session::new(super::live::duel(self.page.lang));
+                session.play_to(session.outline().end);
+                self.open_unchanged(session);
+                self.page.notice = Some(Notice::MakePuzzle);
             }
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {

@@ -238,6 +238,8 @@ impl Ribbon {
         let request = history.message(id)?;
         let verb = PlainWords::of(chart.lang).refuses;
         let words = match DrawnValue::of_message(&request.content, &chart.colors) {
+            // A narrow ribbon would keep only the ballot, which then reads as a promise.
+            _ if !chart.has_plain_ribbons => Words::new(verb, ""),
             _ if !chart.plain_terms.has(Term::Ballot) => Words::new(verb, request.name.label.ballot),
             Some(value) => Words::naming(verb, value, chart.lang),
             None => Words::new(verb, request.name.from),

@@ -312,6 +312,7 @@ impl ChainWriter {
             Fact::Loses(ballot) => self.in_reign(words.loses, *ballot),
             Fact::StepsDown(Abdication::Outranked(round)) => self.in_round(words.is_outranked, *round),
             Fact::StepsDown(Abdication::NoQuorum) => text(words.lacks_quorum),
+            Fact::StepsDown(Abdication::Behind(follower)) => text(words.is_behind).with("follower", follower),
             Fact::StepsDown(Abdication::Removed) => text(words.is_removed),
             Fact::Grants(ballot) => self.in_reign(words.grants, *ballot).with("candidate", ballot.node),
             Fact::Denies { ballot, objection } => denial(words, step.node, *objection).with("candidate", ballot.node),

@@ -20,8 +20,12 @@ impl Session {
             chains.find_depths(&mut turn.chain);
             Some(turn)
         })??;
+        let history = outline.history()?;
+        // The picture has no such link, so a step about its losses would explain nothing.
+        let is_unseen =
+            |id: &u32| history.message(*id).is_some_and(|it| history.hidden().has_link(it.name.from, it.name.to));
+        turn.chain.links.retain(|link| link.messages.is_empty() || !link.messages.iter().all(is_unseen));
         if !puzzle.is_solved {
-            let history = outline.history()?;
             let commands = history.commands();
             let is_edited =
                 |id: u32| commands.iter().any(|it| it.message == Some(id) && puzzle.own_lines.contains(&it.line));

@@ -65,6 +65,8 @@ pub enum Abdication {
     NoQuorum,
     /// It is no longer a voter.
     Removed,
+    /// This follower has a newer history, so the elected server gives up before it has led.
+    Behind(NodeId),
 }
 
 /// Something has fewer of a kind than it needs.

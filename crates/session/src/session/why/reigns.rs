@@ -60,6 +60,10 @@ impl Record<'_> {
             Fact::StepsDown(Abdication::Removed) => {
                 Vec::from_iter(self.at(event).iter().rfind(|it| matches!(it.fact, Fact::Committed { .. })).cloned())
             }
+            Fact::StepsDown(Abdication::Behind(_)) => {
+                let missed = self.last(event, |it| matches!(it, Fact::Committed { .. } | Fact::Elected { .. }));
+                missed.into_iter().chain(self.last_of(step.node, event, |fact| *fact == Fact::IsNamed)).collect()
+            }
             Fact::StillLeads(ballot) => self.grounds_of_old_leader(step, ballot),
             Fact::Restarts => Vec::from_iter(self.last_of(step.node, event, |fact| *fact == Fact::Crashes)),
             _ => return None,

@@ -1,6 +1,7 @@
 //! The Puzzle tab. It offers the run without the user's edits, with their outcome as its goal.
 
 use super::page_address;
+use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::screens::dialogs::copy_field::CopyButton;
 use crate::page::widgets::icons::Icon;
@@ -41,6 +42,11 @@ pub(super) fn PuzzleTab(PuzzleTabProps { controller, lang }: &PuzzleTabProps) ->
                 <CopyButton name={PuzzleLabels::of(*lang).copy_puzzle} text={page_address(link)} main={Some(Icon::Piece)} lang={*lang} />
             }
             <p class="share-puzzle">{about}</p>
+            if let Some(link) = link {
+                <a class="button" href={page_address(link)} target="_blank">{PuzzleLabels::of(*lang).try_it}</a>
+            } else if !platform::is_embedded() {
+                <button type="button" class="button" onclick={controller.callback(RunController::make_puzzle)}>{PuzzleLabels::of(*lang).from_duel}</button>
+            }
         </section>
     }
 }

@@ -7,7 +7,7 @@ use crate::session::why::fact::{Entry, Fact, Shortage, Step, Unit};
 use crate::session::why::faults::distinct;
 use crate::session::why::record::{Reader, Record};
 use crate::session::{EventKind, ReasonView, TraceView, WrittenView};
-use paxos_engine::node::{Ballot, Kind, NodeId, Value, Vote};
+use paxos_engine::node::{Ballot, Kind, NodeId, Value, Variant, Vote};
 use paxos_engine::sim::Command;
 use paxos_protocols::synod::{BallotCause, Mistake, Reason, Synod};
 
@@ -23,10 +23,9 @@ impl Causes for Synod {
             reader.note(fact);
         }
         for reason in &reader.event.reasons {
-            if let ReasonView::Synod(reason) = reason
-                && let Some(fact) = fact_of(reason, reader)
-            {
-                reader.note(fact);
+            if let ReasonView::Synod(reason) = reason {
+                let facts = [broken_promise(reason).map(Fact::Errs), fact_of(reason, reader)];
+                facts.into_iter().flatten().for_each(|fact| reader.note(fact));
             }
             if let ReasonView::Synod(Reason::Mistake(Mistake::Proposes { vote, forced: (reporter, forced), .. })) =
                 reason
@@ -105,6 +104,15 @@ impl Causes for Synod {
             }
         };
         Vec::from_iter(ending)
+    }
+}
+
+/// An acceptor that skips its check gives no reason for that, but its promise shows it.
+fn broken_promise(reason: &Reason) -> Option<Variant> {
+    match reason {
+        Reason::Promised { ballot, before, .. } if *before > Some(*ballot) => Some(Variant::PromiseUnchecked),
+        Reason::Voted { vote, promised, .. } if *promised > Some(vote.ballot) => Some(Variant::AcceptUnchecked),
+        _ => None,
     }
 }
 

@@ -52,6 +52,9 @@ fn read_reason(reason: &Reason, reader: &mut Reader<'_, '_>) {
             let has_led = last.is_some_and(|it| it.fact != Fact::IsNamed);
             reader.note(if has_led { Fact::StepsDown(Abdication::NoQuorum) } else { Fact::Looks { lost: None } });
         }
+        Reason::Looks { cause: ElectionCause::FollowerMoreRecent { follower, .. }, .. } => {
+            reader.note(Fact::StepsDown(Abdication::Behind(*follower)));
+        }
         Reason::TakesVote { vote, before, .. } => {
             let is_newer = (vote.epoch, vote.zxid) > (before.epoch, before.zxid);
             // A reader would compare "higher" with the node's own id too.
