@@ -160,7 +160,10 @@ fn mark_deals_each_learners_cards_again_and_tallies_the_misconceptions() {
         let mut round = Round::parse(start).expect("a round");
         for index in 0..count {
             let card = round.card(index, paxos_presentation::i18n::Lang::En);
-            let mistaken = card.choices.iter().position(|choice| errs && index == 0 && choice.has_mistaken_run());
+            let mistaken = card
+                .choices
+                .iter()
+                .position(|choice| errs && index == 0 && choice.misconception.is_some_and(|it| it.mistake.is_some()));
             round.answers.push(mistaken.map_or(card.right_answer(), Answer::only));
         }
         format!("https://example.org/#{}", round.address())

@@ -100,7 +100,7 @@ parts! {
     /// The screen of a puzzle, its search, and the texts of the built-in ones.
     Puzzles = puzzles, after &[Flow, Panels, Questions, Course];
     /// The practice screen, and the dealers of its cards.
-    Practice = practice, after &[Synod, Raft, Questions, Course], styled by "practice.css";
+    Practice = practice, after &[Synod, Raft, Zab, Questions, Course], styled by "practice.css";
     /// The course's contents, with the search, the glossary and the chapters' summaries.
     Contents = contents, after &[Page, Gallery, Questions, Course];
     Editor = editor, after &[Page, Gallery, Questions, Course];

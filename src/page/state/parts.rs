@@ -238,10 +238,11 @@ impl AppState {
             Action::Route(RouteAction::JustPlay) | Action::Run(RunAction::OpenDuel) => {
                 PartSet::of_protocol(ProtocolName::default()) | playground
             }
-            Action::Run(RunAction::OpenScenario(scenario) | RunAction::OpenExample(scenario)) => {
-                PartSet::of_scenario(scenario) | playground
-            }
-            Action::Run(RunAction::OpenFromCard(session)) => PartSet::of_scenario(session.scenario()) | playground,
+            Action::Run(
+                RunAction::OpenScenario(scenario)
+                | RunAction::OpenExample(scenario)
+                | RunAction::OpenFromCard(scenario),
+            ) => PartSet::of_scenario(scenario) | playground,
             Action::Run(RunAction::Open(session)) => PartSet::of_scenario(session.scenario()),
             // Only an edit of the flow keeps the user's later commands.
             Action::Run(RunAction::Command(_)) => playground.when(self.page.shown.facts.is_live),

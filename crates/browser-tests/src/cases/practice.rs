@@ -14,6 +14,8 @@ use std::rc::Rc;
 pub const CASES: &[Case] = cases![
     a_round_is_answered_handed_in_and_marked,
     a_wrong_answer_is_watched_and_back_returns_to_its_card,
+    a_mistake_that_the_lab_lacks_runs_as_code,
+    a_phone_takes_a_round_of_each_chapter_in_chinese,
     a_lesson_takes_a_drop_in_the_flow_and_leads_to_its_puzzle,
     an_exercise_is_solved_in_the_flow,
     a_search_opens_a_mistake_in_the_bug_lab,
@@ -68,7 +70,8 @@ async fn a_wrong_answer_is_watched_and_back_returns_to_its_card(fixture: Fixture
     page.says("A restart cancels a promise.").await?;
     expect_no_violation(&page, "with a wrong answer").await?;
     page.click("button", "Watch a cluster with this mistake").await?;
-    page.says("these servers have a bug: promises not on disk").await?;
+    page.says("n2 restarts, and has forgotten its promise to 1.n3.").await?;
+    page.until("the flow shows the chain", "return document.querySelector('.flow.is-explaining')").await?;
     page.back().await?;
     page.click("button", "Watch the run").await?;
     page.click("link", "Back to the card").await?;
@@ -76,6 +79,33 @@ async fn a_wrong_answer_is_watched_and_back_returns_to_its_card(fixture: Fixture
     page.goto(&fixture.site.url("index.html#course/practice-1/r1.2.cab")).await?;
     page.says("so here is a new one").await?;
     page.says("Then it crashed and restarted.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_mistake_that_the_lab_lacks_runs_as_code(fixture: Fixture) -> Result<()> {
+    let page = visit(&fixture, "#course/practice-3/r1.2.nopqk").await?;
+    answer_with_first_choice(&page).await?;
+    page.click("button", "Watch a cluster with this mistake").await?;
+    page.says("is chosen too, which breaks").await?;
+    page.click("link", "Back to the card").await?;
+    page.says("A follower obeys a leader of any term.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_phone_takes_a_round_of_each_chapter_in_chinese(fixture: Fixture) -> Result<()> {
+    const TICK_SHOWS: &str = "const tick = document.querySelector('.is-answered input:checked');
+        return tick?.offsetWidth > 0 && getComputedStyle(tick).opacity === '1' && document.documentElement.scrollWidth <= innerWidth";
+    let page = fixture.blank(&Preferences { lang: "zh-CN".into(), ..super::guide::phone() }).await?;
+    for round in ["1/r1.7.hijzd", "3/r1.7.uvrst", "4/r1.7.ABCDE"] {
+        page.goto(&fixture.site.url(&format!("index.html#course/practice-{round}"))).await?;
+        for way_on in ["下一张", "下一张", "下一张", "下一张", "查看结果"] {
+            click_first(&page, ".practice-choices input:enabled").await?;
+            page.click("button", "检查").await?;
+            page.until("the learner's tick shows, and the card fits", TICK_SHOWS).await?;
+            page.click("button", way_on).await?;
+        }
+        page.says("5 张中答对").await?;
+    }
     fixture.expect_no_errors(&page).await
 }
 

@@ -104,7 +104,7 @@ async fn fail_until_a_claim_is_offered(page: &Page, tries: &mut usize) -> Result
         *tries += 1;
         ensure!(*tries <= MAX_TRIES, "no try leads to the claim: {}", hint(page).await?);
         page.script("document.querySelector('.flow-scroll').focus()", vec![]).await?;
-        page.press(if *tries % 4 == 0 { "ArrowDown" } else { "ArrowRight" }).await?;
+        page.press(if tries.is_multiple_of(4) { "ArrowDown" } else { "ArrowRight" }).await?;
         page.press("Enter").await?;
         page.settle().await?;
         page.script("document.querySelector('.flow-card button')?.click()", vec![]).await?;

@@ -85,6 +85,18 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
                 | "它把缺少的条目写入磁盘，然后答复。";
             "A majority has stored an entry" | "多数派保存了某个条目"
                 => OWN_TERM;
+            "A follower learns the commit index" | "跟随者知道哪些日志已提交"
+                => "Every append carries the leader’s commit index, and so does every heartbeat. The follower commits up to it, but not beyond the part of its log that the append has matched."
+                | "每个追加请求和心跳都带着领导者的提交位置。跟随者提交到这个位置，但不超过这次追加请求确认相符的那部分日志。";
+            "The election timer restarts" | "选举定时器重新计时"
+                => "A server restarts it when it hears from the leader of its term, grants a vote, or starts an election. Refusing a vote doesn’t restart it."
+                | "服务器收到本任期领导者的消息、投出一票或发起选举时，都会重新计时。拒绝投票则不会。";
+            "A client finds the leader" | "客户端找到领导者"
+                => "It asks any server. A follower names its leader in the Raft paper, and forwards the request here. After a timeout, the client tries another server."
+                | "它随便问一台服务器。在 Raft 论文里，跟随者会告知领导者是谁；在这里，跟随者把请求转发过去。超时之后，客户端换一台再试。";
+            "A follower gets an old snapshot" | "跟随者收到旧快照"
+                => "It ignores a snapshot that covers only entries it has committed, so its state never goes back. It installs a newer one."
+                | "快照涵盖的条目如果都已提交，跟随者就忽略它，所以状态不会倒退。更新的快照才会被安装。";
         ],
         4 => algorithm!["Zab on one screen" | "一屏看懂 Zab":
             "The servers have no leader" | "没有领导者"
@@ -95,6 +107,8 @@ pub(super) fn of_chapter(number: u8) -> Algorithm {
             "A majority accepts the epoch" | "多数派接受了新纪元"
                 => "If one of them has a newer history, the leader gives up. Otherwise each saves the leader’s history and discards the rest."
                 | "如果其中有谁的历史比领导者的新，领导者就退位；否则各自保存领导者的历史，丢弃多出的写入。";
+            "A follower needs the history" | "跟随者需要同步历史"
+                => SENDS_DIFF SENDS_TRUNC SENDS_SNAP;
             "A majority has saved the history" | "多数派保存了这份历史"
                 => "The whole history is committed. Only now does the leader take new writes."
                 | "整份历史都已提交。直到这时，领导者才开始接收新的写入。";

@@ -79,7 +79,7 @@ impl Chapter {
     /// Whether the chapter has a deck of [`practice`] cards.
     #[doc(hidden)]
     pub fn offers_practice(&self) -> bool {
-        [outline::ONE_DECISION.number, outline::COMPARISON.number].contains(&self.number)
+        [outline::ONE_DECISION.number, outline::COMPARISON.number, outline::BROADCAST.number].contains(&self.number)
     }
 
     pub fn exercises(&self) -> &'static [Task] {

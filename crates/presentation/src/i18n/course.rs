@@ -115,6 +115,7 @@ catalogue! {
         second_path_about: "How a leader is elected, and how logs are repaired." | "领导者如何选出，日志如何修复。",
         third_path: "Running ZooKeeper" | "运维 ZooKeeper",
         third_path_about: "Sessions, stale reads, lost disks and lost sites." | "会话、旧值、坏盘与机房故障。",
+        rules: "Rules" | "规则",
         start: "Start" | "开始",
         start_with: "Start: {title}" | "开始：{title}",
         go_on: "Go on: {title}" | "继续：{title}",

@@ -37,6 +37,7 @@ const ENGLISH: &[Rewording] = &[
     (Term::Promise, "promises to refuse older tries", "answers"),
     (Term::Promise, "promises", "answers"),
     (Term::Promise, "promise", "answer"),
+    (Term::Chosen, "chosen?", "the winner?"),
     (Term::Chosen, "Nothing is chosen", "Nobody wins"),
     (Term::Chosen, "nothing is chosen yet", "nobody wins"),
     (Term::Chosen, "nothing is chosen", "nobody wins"),

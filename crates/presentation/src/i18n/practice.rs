@@ -7,6 +7,7 @@ catalogue! {
     pub struct PracticeLink {
         practice: "Practice" | "自测",
         start: "Practice with five cards" | "做五张自测卡片",
+        other_words: "cards, exam, interview questions, test myself, drill" | "卡片、考试、练习题、刷题",
         back: "Back to the card" | "回到卡片",
         about: "Each card shows a state from a real run, and asks what follows. Every round has new ones." | "每张卡片给出一次真实运行中的某个状态，问接下来会怎样。每轮的卡片都不一样。",
     }
@@ -27,6 +28,8 @@ catalogue! {
         is_answer: "The answer" | "正确答案",
         quoted: "“{text}.”" | "“{text}。”",
         log: "terms {terms}, from slot {slot}" | "从槽位 {slot} 起，任期依次为 {terms}",
+        history: "zxids {zxids}" | "zxid 依次为 {zxids}",
+        only_time: "That rule would be safe, and only cost time." | "这条规则是安全的，只是会浪费时间。",
         misconception: "Your answer fits a common misconception:" | "你的答案符合一个常见的误解：",
         watch: "Watch the run" | "观看运行",
         watch_win: "Watch {node} win" | "观看 {node} 当选",
@@ -34,7 +37,7 @@ catalogue! {
         watch_mistake: "Watch a cluster with this mistake" | "观看犯了这个错误的集群",
         score: "{right} of {count} right" | "{count} 张中答对 {right} 张",
         rules: "The rules" | "规则",
-        rules_about: "A rule is done after three right answers in a row. Missed rules come back first." | "连续答对三次，一条规则就算掌握了。答错的规则会最先再出现。",
+        rules_about: "A rule is done after three right answers in a row. Missed rules come back first, and then new ones." | "连续答对三次，一条规则就算掌握了。答错的规则会最先再出现，然后是还没出现过的。",
         all_done: "Every rule is done. Further rounds mix them all." | "所有规则都已掌握。之后的每一轮会混合出题。",
         done: "Done" | "已掌握",
         streak: "{count} of 3" | "{count}/3",
@@ -45,7 +48,6 @@ catalogue! {
         broken: "This address holds no round that can be read, so here is a new one." | "这个地址里的那一轮无法读取，所以重新发了一轮。",
         run_title: "A practice card" | "一张自测卡片",
         at_card: "This is the state on your card. Play on to see the answer." | "这就是卡片上的状态。继续播放，看看答案。",
-        at_card_with_mistake: "This is the moment on your card, but these servers have a bug: {mistake}. Play on." | "这就是卡片上的那一刻，只是这些服务器的实现有错：{mistake}。继续播放。",
         misconceptions: "Misconceptions, by the number of learners" | "各种误解的人数",
         other_slip: "A wrong answer without a known misconception" | "答错了，但不属于已知的误解",
         unfinished: "The round is incomplete, with answers to {count} of {all} cards. The link may be cut short." | "这一轮不完整：{all} 张卡片中只有 {count} 张有答案。链接可能被截断了。",

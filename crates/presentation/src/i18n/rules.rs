@@ -144,11 +144,19 @@ rules! {
     "next-leader" {
         NEWEST_HISTORY: "A majority elects its member with the newest history. Its current epoch counts first, then its last zxid, then its number."
             | "多数派选出其中历史最新的成员：先比当前的纪元，再比最后的 zxid，最后比服务器序号。",
+        LAST_ZXID: "Within one current epoch, the highest last zxid wins, and the highest number breaks a tie."
+            | "当前纪元相同时，最后的 zxid 最大的获胜；zxid 也相同，则序号最大的获胜。",
         LEADS_EPOCH: "A Zab leader needs the support of a majority, and counts itself." | "Zab 的领导者需要多数派的支持，其中包括它自己。",
     }
     "old-leader-returns" {
         TRUNCATES: "A returning server discards the writes that the new leader lacks. They were never committed."
             | "重新加入的服务器会丢弃新领导者没有的写入。这些写入从未提交过。",
+        SENDS_DIFF: "If its log of recent writes has the follower’s last zxid, the leader sends DIFF: the writes after it."
+            | "近期写入的日志里有跟随者最后的 zxid，领导者就发 DIFF：此后的写入。",
+        SENDS_TRUNC: "If the follower’s last zxid is above its own, the leader sends TRUNC, and the follower cuts off the rest."
+            | "跟随者最后的 zxid 比领导者的大，领导者就发 TRUNC，跟随者截掉多出的部分。",
+        SENDS_SNAP: "A follower that is empty, or whose last zxid is lower but not in the leader’s log, gets SNAP: the whole state."
+            | "跟随者没有写入，或者最后的 zxid 较小却不在领导者的日志里，就会收到 SNAP：全部状态。",
     }
     "who-is-alive" {
         EPHEMERAL: "If the leader hears nothing from a client for its session timeout, it ends the session and deletes its ephemeral znodes."

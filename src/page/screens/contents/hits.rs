@@ -10,6 +10,7 @@ use paxos_presentation::course::search::{Entry, Group, Kind, Results, Target, ru
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::{ContentsWords, CourseWords};
 use paxos_presentation::i18n::naming::protocol_title;
+use paxos_presentation::i18n::practice::PracticeLink;
 use paxos_presentation::i18n::puzzles::PuzzleLink;
 use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_session::scenario::parse;
@@ -30,15 +31,18 @@ pub(super) fn results(controller: &RunController, results: &Results, lang: Lang)
     let section = |(group, sign, heading): (Group, Icon, &'static str)| {
         let mut hits = results.hits.iter().enumerate().filter(|(_, hit)| hit.0 == group).peekable();
         hits.peek()?;
-        let rows = hits
-            .map(|(index, (_, entry))| row(controller, entry, Some(index), results.answer(entry, lang), &marked, lang));
+        let rows = hits.map(|(index, (_, entry))| {
+            row(controller, entry, Some(index), &results.answer(entry, lang), &marked, lang)
+        });
         Some(html! { <section class="hits"><h2>{icon(sign)}{heading}</h2><ul>{for rows}</ul></section> })
     };
     let groups = [
         (Group::Best, Icon::Question, words.best),
         (Group::Lessons, Icon::Students, words.lessons),
+        (Group::Rules, Icon::Check, words.rules),
         (Group::Glossary, Icon::List, glossary),
         (Group::Puzzles, Icon::Flow, PuzzleLink::of(lang).puzzles),
+        (Group::Practice, Icon::Cards, PracticeLink::of(lang).practice),
         (Group::Scenarios, Icon::Document, words.scenarios),
         (Group::Mistakes, Icon::Flask, ShellLabels::of(lang).lab),
     ];
@@ -113,6 +117,8 @@ fn link(controller: &RunController, target: Target, index: Option<usize>, conten
     match target {
         Target::Lesson(lesson) => to_screen(CourseScreen::from_id(lesson.id).unwrap_or(CourseScreen::Contents)),
         Target::Puzzle(puzzle) => to_screen(CourseScreen::Puzzle(puzzle)),
+        Target::Summary(chapter) => to_screen(CourseScreen::Summary(chapter)),
+        Target::Practice(chapter) => to_screen(CourseScreen::Practice(chapter)),
         Target::Mistake(protocol, mistake) => {
             let onclick = controller.callback(move |controller| {
                 if let Some(scenario) = run_with_mistake(protocol, mistake) {

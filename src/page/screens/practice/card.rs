@@ -9,12 +9,12 @@ use crate::page::state::model::Shared;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::values::colored;
 use paxos_engine::node::Value;
-use paxos_presentation::course::practice::{Answer, Card, Choice, Row};
+use paxos_presentation::course::practice::{Answer, Card, Row};
 use paxos_presentation::drawing::entry::{DrawnEntry, EntryState, SMALL_SIZE};
+use paxos_presentation::drawing::points::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::practice::PracticeWords;
-use paxos_session::Session;
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::scenario::Scenario;
 use yew::prelude::*;
@@ -47,12 +47,12 @@ pub(super) fn CardView(props: &CardProps) -> Html {
             on_answer.emit(answer);
         }
     });
-    let slots = card.facts.iter().map(|row| row.first_slot + row.terms.len()).max().unwrap_or(0);
+    let numbers_slots = !card.takes_several && card.facts.iter().any(|row| !row.terms.is_empty());
     html! {
         <form class={classes!("practice-card", given.map(|_| "is-answered"))} {onsubmit}>
             <h2 id={HEADING} tabindex="-1">{with_values(&card.question)}</h2>
             if !card.facts.is_empty() {
-                <ul class="practice-facts">for row in &card.facts { <li class="practice-row">{row_content(row, slots > 0, Html::default(), *lang)}</li> }</ul>
+                <ul class="practice-facts">for row in &card.facts { <li class="practice-row">{row_content(row, numbers_slots, Html::default(), *lang)}</li> }</ul>
             }
             <div class="practice-choices" role={if card.takes_several { "group" } else { "radiogroup" }} aria-labelledby={HEADING}>
                 {for (0..card.choices.len()).map(|index| choice(props, index, &draft))}
@@ -80,12 +80,16 @@ fn with_values(text: &str) -> Html {
 }
 
 fn row_content(row: &Row, numbers_slots: bool, note: Html, lang: Lang) -> Html {
-    let terms: Vec<_> = row.terms.iter().map(u32::to_string).collect();
-    let name = fill(PracticeWords::of(lang).log, &[("terms", &terms.join(", ")), ("slot", &row.first_slot)]);
-    let entry = |(slot, term): (usize, &u32)| {
-        let drawn = render_entry(&DrawnEntry::bare(EntryState::Stored, term), SMALL_SIZE);
+    let words = PracticeWords::of(lang);
+    let ids: Vec<_> = row.terms.iter().map(u32::to_string).chain(row.zxids.iter().cloned()).collect();
+    let template = if row.zxids.is_empty() { words.log } else { words.history };
+    let name = fill(template, &[("terms", &ids.join(", ")), ("zxids", &ids.join(", ")), ("slot", &row.first_slot)]);
+    let entry = |(slot, id): (usize, &String)| {
+        let entry = DrawnEntry::bare(EntryState::Stored, id);
+        let drawn = render_entry(&entry, Point::new(entry.small_width(), SMALL_SIZE.y));
         html! { <b>{drawn}if numbers_slots { <small>{slot}</small> }</b> }
     };
+    let class = classes!("practice-log", numbers_slots.then_some("has-slots"), row.zxids.first().map(|_| "has-zxids"));
     html! {
         <>
             if !row.label.is_empty() {
@@ -93,10 +97,10 @@ fn row_content(row: &Row, numbers_slots: bool, note: Html, lang: Lang) -> Html {
             }
             <span class="practice-text">
                 if !row.text.is_empty() { <span>{with_values(&row.text)}</span> }
-                if !row.terms.is_empty() {
-                    <span class={classes!("practice-log", numbers_slots.then_some("has-slots"))} role="img" aria-label={name}>
+                if !ids.is_empty() {
+                    <span {class} role="img" aria-label={name}>
                         for _ in 0..row.first_slot { <i /> }
-                        {for (row.first_slot..).zip(&row.terms).map(entry)}
+                        {for (row.first_slot..).zip(&ids).map(entry)}
                     </span>
                 }
                 {note}
@@ -134,8 +138,6 @@ fn feedback(props: &CardProps, given: Answer) -> Html {
     let CardProps { ref controller, ref card, lang, .. } = *props;
     let words = PracticeWords::of(lang);
     let slip = card.slip(given);
-    let dealt = card.clone();
-    let watch_mistake = watches(controller, move || dealt.slip(given)?.mistaken_run(lang));
     html! {
         <div id={FEEDBACK} class="practice-feedback" tabindex="-1">
             <p><b class={if slip.is_some() { "bad" } else { "ok" }}>{if slip.is_some() { words.wrong } else { words.right }}</b>{" "}{with_values(&card.reason)}</p>
@@ -144,8 +146,10 @@ fn feedback(props: &CardProps, given: Answer) -> Html {
                 <p class="practice-note">
                     {words.misconception}{" "}<b>{fill(words.quoted, &[("text", &misconception.text(lang))])}</b>{" "}
                     if misconception.lesson() != card.rule.lesson() { {lesson_link(misconception.lesson(), lang)}{" "} }
-                    if slip.is_some_and(Choice::has_mistaken_run) {
-                        <button type="button" class="link-button" onclick={watch_mistake}>{words.watch_mistake}</button>
+                    if let Some(cost) = misconception.cost(lang) {
+                        {words.only_time}{lang.pick(" ", "")}{cost}
+                    } else {
+                        <button type="button" class="link-button" onclick={watches(controller, move || misconception.harmful_run())}>{words.watch_mistake}</button>
                     }
                 </p>
             }
@@ -168,13 +172,8 @@ fn watch_button(props: &CardProps, given: Answer) -> Html {
     html! { <button type="button" class="button" {onclick}>{icon(Icon::Play)}{fill(text, &[("node", &choice.row.label)])}</button> }
 }
 
-/// Opens a run at its first caption, which stands at the card's state.
 fn watches(controller: &RunController, run: impl Fn() -> Option<Scenario> + 'static) -> Callback<MouseEvent> {
     controller.callback(move |controller| {
-        let Some(mut session) = run().map(Session::new) else { return };
-        session.play_out();
-        let start = session.history().captions().first().map(|(_, moment, _)| *moment);
-        session.seek(start.unwrap_or_default());
-        controller.dispatch(RunAction::OpenFromCard(Box::new(session)));
+        run().into_iter().for_each(|run| controller.dispatch(RunAction::OpenFromCard(Box::new(run))));
     })
 }

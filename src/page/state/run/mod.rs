@@ -39,8 +39,8 @@ pub enum RunAction {
     OpenScenario(Box<Scenario>),
     /// Like [`Self::Open`], for a built-in scenario. It joins the saved runs only once the user changes it.
     OpenExample(Box<Scenario>),
-    /// Opens the run of a practice card, and offers the way back to that card.
-    OpenFromCard(Box<Session>),
+    /// Opens the run of a practice card at its first caption, and offers the way back to that card.
+    OpenFromCard(Box<Scenario>),
     /// Opens a finished duel, and says how to make a puzzle of it.
     OpenDuel,
     /// Like [`Self::Open`], for a run from the list of saved runs.
@@ -145,13 +145,17 @@ impl AppState {
             RunAction::OpenScenario(scenario) => self.open_own(Session::new(*scenario)),
             RunAction::OpenExample(scenario) => {
                 self.open_unchanged(super::live::open(*scenario));
-                // The menu has just said what opens, and a live cluster that the user has left is in *More*.
+                // The menu has just said what opens, and a live cluster that the user has left is in the protocol's menu.
                 self.page.notice.take_if(|_| self.page.shown.facts.is_live);
                 self.run_if_live();
             }
-            RunAction::OpenFromCard(session) => {
+            RunAction::OpenFromCard(scenario) => {
+                let mut session = Session::new(*scenario);
+                session.play_out();
+                let start = session.history().captions().first().map(|(_, moment, _)| *moment);
+                session.seek(start.unwrap_or_default());
                 let address = self.route.entry.link.as_deref().map(Rc::from);
-                self.open_unchanged(*session);
+                self.open_unchanged(session);
                 self.page.notice = None;
                 self.page.workbench.card = address.map(|address| (self.run.id, address));
             }
@@ -159,7 +163,7 @@ impl AppState {
                 let mut session = Session::new(super::live::duel(self.page.lang));
                 session.play_to(session.outline().end);
                 self.open_unchanged(session);
-                self.page.notice = Some(Notice::MakePuzzle);
+                self.page.notify(Notice::MakePuzzle);
             }
             RunAction::OpenSaved(saved) => self.open_saved(&saved),
             RunAction::Import(import) => {

@@ -2,10 +2,7 @@
 
 use super::{Misconception, Rule};
 use crate::i18n::Lang;
-use crate::i18n::fill::fill;
-use crate::i18n::lab::variant_name;
 use crate::i18n::practice::PracticeWords;
-use paxos_engine::node::Variant;
 use paxos_engine::sim::Command;
 use paxos_session::scenario::{Scenario, format_command, parse};
 
@@ -35,6 +32,8 @@ pub struct Row {
     pub first_slot: usize,
     /// The terms of a log's entries.
     pub terms: Vec<u32>,
+    /// The ids of a history's writes. A row has these or `terms`.
+    pub zxids: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -46,8 +45,8 @@ pub struct Choice {
     pub misconception: Option<&'static Misconception>,
     /// The run that shows whether the choice is right.
     pub(super) proof: Film,
-    /// The run in which the misconception's mistake makes the wrong answer come true.
-    pub(super) mistaken: Option<Film>,
+    /// Whether a cluster with the misconception's mistake gives this answer in the card's own run.
+    pub(super) is_mistakes_answer: bool,
 }
 
 /// A set of choices.
@@ -74,7 +73,6 @@ impl Answer {
 pub(super) struct Film {
     /// The lines of the settings.
     pub head: &'static str,
-    pub mistake: Option<Variant>,
     pub history: Vec<Command>,
     pub ending: Vec<Command>,
     /// What has happened at the end, in words and as an expectation.
@@ -82,7 +80,17 @@ pub(super) struct Film {
     pub expectation: String,
 }
 
+impl Row {
+    pub(super) fn new(label: impl ToString, text: String) -> Self {
+        Self { label: label.to_string(), text, ..Self::default() }
+    }
+}
+
 impl Card {
+    pub(super) fn has_mistakes_answer(&self) -> bool {
+        self.choices.iter().any(|choice| choice.is_mistakes_answer)
+    }
+
     pub fn right_answer(&self) -> Answer {
         let right = (0..self.choices.len()).filter(|choice| self.choices[*choice].is_right);
         right.fold(Answer::default(), Answer::toggled)
@@ -101,7 +109,9 @@ impl Card {
             answer.has(index) != choice.is_right && (self.takes_several || answer.has(index))
         };
         let wrong = self.choices.iter().enumerate().filter(|(index, choice)| is_wrong(*index, choice));
-        wrong.map(|(_, choice)| choice).min_by_key(|choice| (choice.mistaken.is_none(), choice.misconception.is_none()))
+        wrong
+            .map(|(_, choice)| choice)
+            .min_by_key(|choice| (!choice.is_mistakes_answer, choice.misconception.is_none()))
     }
 
     /// Returns the choice whose run teaches the most after this answer.
@@ -112,32 +122,24 @@ impl Card {
 }
 
 impl Choice {
+    /// Returns one of several choices that exclude each other.
+    pub(super) fn new(row: Row, is_right: bool, belief: Option<&'static Misconception>, proof: &Film) -> Self {
+        let misconception = belief.filter(|_| !is_right);
+        Self { row, is_right, reason: String::new(), misconception, proof: proof.clone(), is_mistakes_answer: false }
+    }
+
     /// Returns the run that shows what really happens. Its first caption stands at the card's state.
     pub fn run(&self, lang: Lang) -> Scenario {
         self.proof.scenario(lang)
-    }
-
-    /// Returns the run in which a mistake makes this choice come true.
-    pub fn mistaken_run(&self, lang: Lang) -> Option<Scenario> {
-        self.mistaken.as_ref().map(|film| film.scenario(lang))
-    }
-
-    pub fn has_mistaken_run(&self) -> bool {
-        self.mistaken.is_some()
     }
 }
 
 impl Film {
     fn scenario(&self, lang: Lang) -> Scenario {
         let words = PracticeWords::of(lang);
-        let opening = match self.mistake {
-            Some(mistake) => fill(words.at_card_with_mistake, &[("mistake", &variant_name(lang, mistake))]),
-            None => words.at_card.to_owned(),
-        };
         let mut lines = vec![self.head.to_owned(), format!("title \"{}\"", words.run_title)];
-        lines.extend(self.mistake.map(|mistake| format!("variant {}", mistake.word())));
         lines.extend(self.history.iter().map(format_command));
-        lines.push(format!("caption \"{opening}\""));
+        lines.push(format!("caption \"{}\"", words.at_card));
         lines.extend(self.ending.iter().map(format_command));
         lines.push(format!("caption \"{}\"", self.outcome));
         lines.push(format!("expect {}", self.expectation));

@@ -4,14 +4,17 @@
 //! that tests its [`Rule`], and lets the protocol take the next step. That step is the answer. The dealer then replays
 //! the walk with mistakes of the bug lab, to learn which wrong answer each of them gives.
 //!
-//! A handed-in [`Round`] holds only a seed, so a seed must deal the same cards in every release.
+//! A handed-in [`Round`] holds only a seed and letters, so these must deal the same cards in every release. A rule that
+//! gets other cards takes a new letter, and its old one retires.
 
 mod card;
+mod harm;
 mod protocol;
 mod round;
 mod walk;
 
 pub use card::{Answer, Card, Choice, Row};
+use harm::Harm;
 pub use round::{CARDS_IN_ROUND, Round, STREAK_TO_FINISH, Standing};
 
 use super::{Chapter, Lesson, lessons};
@@ -33,6 +36,8 @@ pub struct Deck {
     pub chapter: u8,
     pub protocol: ProtocolName,
     pub rules: &'static [Rule],
+    /// Earlier forms of some rules. Only old rounds have their letters.
+    retired: &'static [Rule],
     pub misconceptions: &'static [&'static Misconception],
 }
 
@@ -43,7 +48,27 @@ pub struct Rule {
     letter: char,
     statement: ProtocolRule,
     /// Takes one walk, which may not lead to a card.
-    dealer: fn(&'static Rule, &mut SeededRng, Lang) -> Option<Card>,
+    dealer: Dealer,
+    is_retired: bool,
+}
+
+type Dealer = fn(Order, &mut SeededRng) -> Option<Card>;
+
+/// What a dealer is asked for. It is the same in each of its walks.
+#[derive(Clone, Copy)]
+struct Order {
+    rule: &'static Rule,
+    lang: Lang,
+    seed: u64,
+}
+
+impl Order {
+    /// Picks a shape for the card. If each walk picked its own, the shapes that are easy to meet would crowd out the
+    /// others. A retired rule has only the first.
+    fn shape<T: Copy>(self, shapes: &[T]) -> T {
+        let index = SeededRng::new(!self.seed).place(shapes.len()).filter(|_| !self.rule.is_retired);
+        shapes[index.unwrap_or(0)]
+    }
 }
 
 /// A belief that leads to a wrong answer.
@@ -53,6 +78,7 @@ pub struct Misconception {
     pub mistake: Option<Variant>,
     lesson: &'static str,
     text: fn(Lang) -> &'static str,
+    harm: Harm,
 }
 
 pub fn decks() -> impl Iterator<Item = &'static Deck> {
@@ -64,6 +90,11 @@ fn lesson(id: &str) -> &'static Lesson {
 }
 
 impl Deck {
+    /// Returns the rule that has this letter in a round's address.
+    pub fn rule(&self, letter: char) -> Option<&'static Rule> {
+        self.rules.iter().chain(self.retired).find(|rule| rule.letter == letter)
+    }
+
     pub fn of(chapter: &Chapter) -> Option<&'static Self> {
         decks().find(|deck| deck.chapter == chapter.number)
     }
@@ -92,6 +123,14 @@ impl PartialEq for Deck {
 }
 
 impl Rule {
+    const fn new(id: &'static str, letter: char, statement: ProtocolRule, dealer: Dealer) -> Self {
+        Self { id, letter, statement, dealer, is_retired: false }
+    }
+
+    const fn retired(self) -> Self {
+        Self { is_retired: true, ..self }
+    }
+
     pub fn text(&self, lang: Lang) -> &'static str {
         self.statement.text(lang)
     }
@@ -103,7 +142,7 @@ impl Rule {
     /// The language changes only the card's words.
     pub fn deal(&'static self, seed: u64, lang: Lang) -> Card {
         let mut dice = SeededRng::new(seed);
-        let card = (0..MAX_WALKS).find_map(|_| (self.dealer)(self, &mut dice, lang));
+        let card = (0..MAX_WALKS).find_map(|_| (self.dealer)(Order { rule: self, lang, seed }, &mut dice));
         card.expect("some walk tests the rule")
     }
 }

@@ -8,6 +8,8 @@ use paxos_session::chaos::SeededRng;
 pub const CARDS_IN_ROUND: usize = 5;
 /// A rule is done after this many right answers in a row.
 pub const STREAK_TO_FINISH: u64 = 3;
+/// The rest of a round is kept for rules that have not come up yet.
+const MAX_MISSED_FIRST: usize = 3;
 /// The version of a round's text.
 const PREFIX: &str = "r1";
 
@@ -47,11 +49,15 @@ pub struct Round {
 }
 
 impl Round {
-    /// Missed rules come first, and then the others that are not done. If those are too few, they come again. Rules
-    /// that are done only fill what is left.
+    /// Missed rules come first, but leave room for those that have not come up yet. Then come the others that are not
+    /// done, and if those are too few, they come again. Rules that are done only fill what is left.
     pub fn new(deck: &'static Deck, seed: u32, standing: impl Fn(&Rule) -> Standing) -> Self {
         let mut rules = shuffled(&mut SeededRng::new(seed.into()), deck.rules.iter().collect());
-        rules.sort_by_key(|rule| standing(rule) != Standing::Missed);
+        let is_missed = |rule: &&Rule| standing(rule) == Standing::Missed;
+        let urgent: Vec<&Rule> = rules.iter().copied().filter(is_missed).take(MAX_MISSED_FIRST).collect();
+        rules.sort_by_key(|rule| {
+            (!urgent.contains(rule), standing(rule) != Standing::Right(0), standing(rule).streak())
+        });
         let (rules, standing) = (&rules, &standing);
         let lacking = |count| rules.iter().filter(move |rule| standing(rule).streak() + count < STREAK_TO_FINISH);
         let done = rules.iter().filter(|rule| standing(rule).is_done());
@@ -86,8 +92,7 @@ impl Round {
         let seed = u32::from_str_radix(parts.next()?, 16).ok()?;
         let letters = parts.next().filter(|letters| letters.len() == CARDS_IN_ROUND)?;
         let rules_in = |deck: &'static Deck| {
-            let rule = |letter| deck.rules.iter().find(|rule| rule.letter == letter);
-            Some((deck, letters.chars().map(rule).collect::<Option<Vec<_>>>()?))
+            Some((deck, letters.chars().map(|letter| deck.rule(letter)).collect::<Option<Vec<_>>>()?))
         };
         let (deck, rules) = decks().find_map(rules_in)?;
         let answers = parts.map(|answer| answer.parse().ok().map(Answer)).collect::<Option<Vec<_>>>()?;

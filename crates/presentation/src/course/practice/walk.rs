@@ -1,7 +1,7 @@
 //! A manual run that a dealer steers, and can copy to try a step.
 
 use super::card::Film;
-use paxos_engine::node::{Effect, Kind, NodeId, Variant};
+use paxos_engine::node::{Effect, Kind, NodeId, Value, Variant};
 use paxos_engine::sim::{
     Advance, Command, Flight, MessageName, Moment, ScriptAction, ScriptEntry, SimEventKind, Simulation,
 };
@@ -13,7 +13,6 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub(super) struct Walk<P: ScenarioProtocol> {
     head: &'static str,
-    mistake: Option<Variant>,
     simulation: Simulation<P>,
     entries: Vec<ScriptEntry>,
     /// Each message, with the index of the entry that has sent it.
@@ -28,7 +27,7 @@ impl<P: ScenarioProtocol> Walk<P> {
         let mut settings = parse(head).expect("the settings of a walk").settings;
         settings.variants = settings.variants.with_mistakes(mistake);
         let simulation = Simulation::new(P::config(&settings), Arc::new(settings.setup()));
-        Self { head, mistake, simulation, entries: Vec::new(), origins: Vec::new(), effects: Vec::new() }
+        Self { head, simulation, entries: Vec::new(), origins: Vec::new(), effects: Vec::new() }
     }
 
     pub fn world(&self) -> &World<P> {
@@ -37,6 +36,10 @@ impl<P: ScenarioProtocol> Walk<P> {
 
     pub fn servers(&self) -> Vec<NodeId> {
         NodeId::all(self.world().node_count()).collect()
+    }
+
+    pub fn running(&self) -> Vec<NodeId> {
+        self.servers().into_iter().filter(|server| self.world().running_node(*server).is_some()).collect()
     }
 
     pub fn majority(&self) -> usize {
@@ -97,6 +100,17 @@ impl<P: ScenarioProtocol> Walk<P> {
         self.run(Command::Restart(node))
     }
 
+    /// Lets the idle client c1 write this number, and retry until it reaches the leader.
+    pub fn ask(&mut self, leader: NodeId, number: u32) -> Option<()> {
+        let client = NodeId::client(1)?;
+        let value = Value::new(&format!("x={number}")).ok()?;
+        self.run(Command::Propose { node: client, value, crash_after: None })?;
+        while self.flights().next_back()?.name.to != leader {
+            self.run(Command::Fire { node: client, crash_after: None })?;
+        }
+        self.deliver_newest(client, leader, &[Kind::Request])
+    }
+
     /// Returns a copy in which the message has arrived.
     pub fn after(&self, message: MessageName) -> Option<Self> {
         let mut copy = self.clone();
@@ -113,7 +127,7 @@ impl<P: ScenarioProtocol> Walk<P> {
         self.servers().into_iter().all(|node| self.disk(node) == other.disk(node))
     }
 
-    fn commands(&self) -> impl Iterator<Item = &Command> {
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.entries.iter().filter_map(|entry| match &entry.act {
             ScriptAction::Command(command) => Some(command),
             ScriptAction::Run(_) | ScriptAction::Mark => None,
@@ -133,7 +147,7 @@ impl<P: ScenarioProtocol> Walk<P> {
             history.push(command.clone());
             history.extend(idle.iter().filter(|name| origin(name) == index).copied().map(Command::Drop));
         }
-        Film { head: self.head, mistake: self.mistake, history, ending, outcome, expectation }
+        Film { head: self.head, history, ending, outcome, expectation }
     }
 }
 

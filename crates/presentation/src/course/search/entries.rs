@@ -1,12 +1,15 @@
-//! What a search can find: lessons, glossary entries, the gallery's scenarios, puzzles and the bug lab's mistakes.
+//! What a search can find: lessons, the summaries' rules, glossary entries, examples, puzzles, practice and the bug
+//! lab's mistakes.
 
 use super::rows;
+use crate::course::ideas::Syllabus;
 use crate::course::puzzles::{PUZZLES, Puzzle};
-use crate::course::{Lesson, lessons};
+use crate::course::{Chapter, Lesson, Rule, chapters, lessons};
 use crate::i18n::Lang;
 use crate::i18n::glossary::{EVERYDAY_TERMS, Term, all_terms};
 use crate::i18n::lab::{variant_about, variant_name};
 use crate::i18n::naming::protocol_title;
+use crate::i18n::practice::PracticeLink;
 use crate::i18n::puzzles::PuzzleLink;
 use crate::i18n::shell::{ShellLabels, bilingual};
 use paxos_engine::node::Variant;
@@ -20,6 +23,8 @@ pub enum Target {
     Lesson(&'static Lesson),
     Scenario(&'static GalleryEntry),
     Puzzle(&'static Puzzle),
+    Summary(&'static Chapter),
+    Practice(&'static Chapter),
     /// A mistake, and the first protocol that can make it.
     Mistake(ProtocolName, Variant),
 }
@@ -35,6 +40,7 @@ impl Target {
             Self::Lesson(lesson) => lesson.id,
             Self::Scenario(entry) => entry.name,
             Self::Puzzle(puzzle) => puzzle.id,
+            Self::Summary(chapter) | Self::Practice(chapter) => chapter.title.en,
             Self::Mistake(_, mistake) => mistake.word(),
         }
     }
@@ -43,9 +49,12 @@ impl Target {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
     Lesson,
+    /// A rule of a chapter's summary.
+    Rule,
     Term,
     Scenario,
     Puzzle,
+    Practice,
     Mistake,
 }
 
@@ -60,8 +69,10 @@ pub struct Entry {
     pub(super) keywords: String,
     /// The introduction and the captions, in both languages.
     pub(super) story: String,
-    /// The captions of a lesson, which may answer a narrower question than its takeaway does.
+    /// A lesson's captions, reasons and rules, which may answer a narrower question than its takeaway does.
     pub(super) passages: Vec<[String; 2]>,
+    /// Its captions and reasons in full. Most speak of the lesson's own run, so they are the last resort.
+    pub(super) episodes: Vec<[String; 2]>,
 }
 
 impl Entry {
@@ -72,6 +83,8 @@ impl Entry {
     pub fn subtitle(&self, lang: Lang) -> Option<&str> {
         match (self.kind, self.target) {
             (Kind::Lesson, Target::Lesson(lesson)) => Some(lesson.subtitle.get(lang)),
+            (_, Target::Summary(chapter)) => Some(chapter.algorithm().title.get(lang)),
+            (_, Target::Practice(chapter)) => Some(chapter.title.get(lang)),
             (Kind::Term, _) => Some(self.title(Lang::En)).filter(|english| *english != self.title(lang)),
             _ => None,
         }
@@ -88,22 +101,54 @@ impl Entry {
 
     fn of_run(kind: Kind, target: Target, scenario: &Scenario, answer: [&str; 2], keywords: &str) -> Self {
         let captions = scenario.body.iter().filter_map(|line| line.what.shown_text());
-        let both = |text: &Bilingual| Lang::ALL.map(|lang| bilingual(lang, text).unwrap_or_default().to_owned());
         let story = captions.flat_map(both).chain(both(&scenario.about)).collect::<Vec<_>>().join("\n");
         let keywords = [keywords, protocol_title(Lang::En, scenario.settings.protocol)].join("\n");
-        let told =
-            scenario.body.iter().filter(|line| kind == Kind::Lesson && matches!(line.what, Statement::Caption(_)));
-        let passages = told.filter_map(|line| line.what.shown_text()).map(both);
-        let passages = passages.filter(|[english, _]| stands_alone(english)).collect();
+        let answer = answer.map(str::to_owned);
         Self {
             kind,
             target,
             title: both(&scenario.title),
-            answer: answer.map(str::to_owned),
+            answer,
             keywords,
             story,
-            passages,
+            passages: Vec::new(),
+            episodes: Vec::new(),
         }
+    }
+
+    fn of_lesson(lesson: &'static Lesson, keywords: &str) -> Option<Self> {
+        let scenario = parse(lesson.text).ok()?;
+        let answer = Lang::ALL.map(|lang| lesson.takeaway.get(lang));
+        let mut entry = Self::of_run(Kind::Lesson, Target::Lesson(lesson), &scenario, answer, keywords);
+        let told = scenario.body.iter().filter_map(|line| match &line.what {
+            Statement::Caption(_) => line.what.shown_text(),
+            Statement::Because(text) => Some(text),
+            _ => None,
+        });
+        let rules = lesson.further_rules().map(|rule| [rule.en, rule.zh].map(str::to_owned));
+        entry.episodes = told.map(both).collect();
+        entry.passages = rules.chain(entry.episodes.iter().cloned().flat_map(general_parts)).collect();
+        Some(entry)
+    }
+
+    fn of_rule(chapter: &'static Chapter, rule: &Rule) -> Self {
+        let title = Lang::ALL.map(|lang| rule.when.get(lang).to_owned());
+        let entry = Self::of_term(Target::Summary(chapter), title, Lang::ALL.map(|lang| rule.then.get(lang)));
+        Self { kind: Kind::Rule, ..entry }
+    }
+
+    fn of_practice(chapter: &'static Chapter) -> Self {
+        let words = Lang::ALL.map(PracticeLink::of);
+        let title = words.map(|words| words.practice.to_owned());
+        let entry = Self::of_term(Target::Practice(chapter), title, words.map(|words| words.about));
+        let keywords = [
+            chapter.algorithm().title.en,
+            Syllabus::of(chapter).subject.en,
+            words[0].other_words,
+            words[1].other_words,
+        ]
+        .join("\n");
+        Self { kind: Kind::Practice, keywords, ..entry }
     }
 
     /// A hit shows the puzzle's task. Its takeaway would give the solution away, so that is only searched.
@@ -132,26 +177,46 @@ impl Entry {
     }
 
     fn of_term(target: Target, title: [String; 2], answer: [&'static str; 2]) -> Self {
-        let (keywords, story, passages) = Default::default();
-        Self { kind: Kind::Term, target, title, answer: answer.map(str::to_owned), keywords, story, passages }
+        let (keywords, story, passages, episodes) = Default::default();
+        Self { kind: Kind::Term, target, title, answer: answer.map(str::to_owned), keywords, story, passages, episodes }
     }
+}
+
+fn both(text: &Bilingual) -> [String; 2] {
+    Lang::ALL.map(|lang| bilingual(lang, text).unwrap_or_default().to_owned())
+}
+
+/// Returns a caption if it makes sense without its run, and otherwise each row of its sentences that does. The two
+/// languages must then have the same sentences.
+fn general_parts([english, chinese]: [String; 2]) -> Vec<[String; 2]> {
+    if stands_alone(&english) {
+        return vec![[english, chinese]];
+    }
+    let (english, chinese) =
+        (Vec::from_iter(english.split_inclusive(". ")), Vec::from_iter(chinese.split_inclusive('。')));
+    let sentences: Vec<_> = english.iter().zip(&chinese).filter(|_| english.len() == chinese.len()).collect();
+    let join = |row: &[(&&str, &&str)]| {
+        let (english, chinese): (String, String) = row.iter().map(|(en, zh)| (**en, **zh)).unzip();
+        [english.trim_end().to_owned(), chinese]
+    };
+    sentences.split(|(english, _)| !stands_alone(english)).filter(|row| !row.is_empty()).map(join).collect()
 }
 
 /// Whether a caption makes sense without its run. One that names a node or a value, or points back, does not.
 fn stands_alone(caption: &str) -> bool {
     let is_node = |word: &str| word.len() == 2 && word.starts_with(['n', 'c']) && word.ends_with(char::is_numeric);
     let names_node = caption.split(|sign: char| !sign.is_ascii_alphanumeric()).any(is_node);
-    let points_back = ["That", "This", "It", "So", "Now", "Here", "All", "Both"]
-        .contains(&caption.split([' ', '’', ',']).next().unwrap_or_default());
+    let points_back =
+        ["That", "This", "It", "So", "Now", "Here", "All", "Both", "Its", "They", "But", "Then", "Yes", "No"]
+            .contains(&caption.split([' ', '’', ',']).next().unwrap_or_default());
     !(names_node || points_back || caption.contains(['=', '“']))
 }
 
 /// Tests ensure that no row of the files is dropped, and that nothing lacks its row.
 pub(super) fn all() -> Vec<Entry> {
     let lessons = rows(include_str!("lessons.txt")).filter_map(|row| {
-        let (target @ Target::Lesson(lesson), keywords) = (Target::named(row[0])?, row.get(1)?) else { return None };
-        let answer = Lang::ALL.map(|lang| lesson.takeaway.get(lang));
-        Some(Entry::of_run(Kind::Lesson, target, &parse(lesson.text).ok()?, answer, keywords))
+        let Target::Lesson(lesson) = Target::named(row[0])? else { return None };
+        Entry::of_lesson(lesson, row.get(1)?)
     });
     let scenarios = rows(include_str!("scenarios.txt")).filter_map(|row| {
         let entry = gallery().iter().find(|entry| entry.name == row[0])?;
@@ -160,7 +225,9 @@ pub(super) fn all() -> Vec<Entry> {
     });
     let puzzles = PUZZLES.iter().filter_map(Entry::of_puzzle);
     let mistakes = Variant::ALL.into_iter().filter_map(Entry::of_mistake);
-    lessons.chain(glossary()).chain(scenarios).chain(puzzles).chain(mistakes).collect()
+    let rules = chapters().iter().flat_map(|it| it.algorithm().rules.iter().map(move |rule| Entry::of_rule(it, rule)));
+    let practice = chapters().iter().filter(|chapter| chapter.offers_practice()).map(Entry::of_practice);
+    lessons.chain(rules).chain(glossary()).chain(scenarios).chain(puzzles).chain(practice).chain(mistakes).collect()
 }
 
 /// Returns a run for the bug lab to open: the cluster in which *Check* exposes the mistake, or else a plain one.

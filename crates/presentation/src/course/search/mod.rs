@@ -1,4 +1,4 @@
-//! One search over the lessons, the glossary, the gallery, the puzzles and the bug lab, in both languages at once.
+//! One search over everything in *Learn*, the examples and the bug lab, in both languages at once.
 //!
 //! `words` turns a text into tokens, and the entries are ranked by the tokens that they share with the query, as in
 //! BM25F. To make a question findable, add its wording to `synonyms.txt`, or the question itself to `lessons.txt`.
@@ -37,6 +37,8 @@ const PAIR_WEIGHT: f32 = 0.35;
 const PASSAGE_MARGIN: f32 = 2.0;
 /// It must also cover this share of the query.
 const PASSAGE_SHARE: f32 = 0.5;
+/// The share that is enough for a sentence with the query's rarest word, if the takeaway lacks that word.
+const SUBJECT_SHARE: f32 = 0.45;
 
 /// The parts of the results, in their order on the page.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -44,8 +46,10 @@ pub enum Group {
     Definition,
     Best,
     Lessons,
+    Rules,
     Glossary,
     Puzzles,
+    Practice,
     Scenarios,
     Mistakes,
 }
@@ -58,18 +62,33 @@ pub struct Results {
 }
 
 impl Results {
-    /// Returns the entry's own answer, which for a lesson is its takeaway. A caption takes its place only if it covers
-    /// most of the query, and clearly more than the takeaway does.
-    pub fn answer<'a>(&self, entry: &'a Entry, lang: Lang) -> &'a str {
-        let rarity = |token: &Token| index().rarity(*token);
-        let coverage = |texts: [&str; 2]| -> f32 {
-            let (found, _) = index().features(&texts.join("\n"));
-            self.tokens.iter().filter(|token| found.contains(token)).map(rarity).sum()
+    /// Returns the entry's own answer, which for a lesson is its takeaway. Another of its sentences takes that place if
+    /// it covers most of the query and clearly more than the takeaway. One that only names the query's subject,
+    /// which the takeaway lacks, may miss the point, so the takeaway follows it.
+    pub fn answer<'a>(&self, entry: &'a Entry, lang: Lang) -> String {
+        let own = self.found_in(Lang::ALL.map(|lang| entry.answer(lang)));
+        let coverage = |tokens: &[Token]| -> f32 { tokens.iter().map(|token| index().rarity(*token)).sum() };
+        let best = |passages: &'a [[String; 2]], is_fit: &dyn Fn(&[Token]) -> bool| {
+            let found = passages.iter().map(|[en, zh]| (self.found_in([en, zh]), lang.pick(en, zh).as_str()));
+            let fit = found.filter(|(tokens, _)| is_fit(tokens)).rev();
+            fit.max_by(|one, other| coverage(&one.0).total_cmp(&coverage(&other.0))).map(|(_, text)| text)
         };
-        let whole: f32 = self.tokens.iter().map(rarity).sum();
-        let needed = (coverage(Lang::ALL.map(|lang| entry.answer(lang))) + PASSAGE_MARGIN).max(whole * PASSAGE_SHARE);
-        let passages = entry.passages.iter().map(|[en, zh]| (coverage([en, zh]), lang.pick(en, zh).as_str()));
-        passages.fold((needed, entry.answer(lang)), |best, passage| if passage.0 > best.0 { passage } else { best }).1
+        let needed = (coverage(&own) + PASSAGE_MARGIN).max(coverage(&self.tokens) * PASSAGE_SHARE);
+        let subject = self.tokens.first().filter(|subject| !own.contains(subject));
+        let names_subject = |tokens: &[Token]| {
+            subject.is_some_and(|it| tokens.contains(it)) && coverage(tokens) >= coverage(&self.tokens) * SUBJECT_SHARE
+        };
+        if let Some(sentence) = best(&entry.passages, &|tokens| coverage(tokens) > needed) {
+            return sentence.to_owned();
+        }
+        let related = best(&entry.passages, &names_subject).or_else(|| best(&entry.episodes, &names_subject));
+        Vec::from_iter(related.into_iter().chain([entry.answer(lang)])).join(lang.pick(" ", ""))
+    }
+
+    /// Returns the query's tokens that a text has in either language.
+    fn found_in(&self, texts: [&str; 2]) -> Vec<Token> {
+        let (found, _) = index().features(&texts.join("\n"));
+        self.tokens.iter().copied().filter(|token| found.contains(token)).collect()
     }
 
     /// Returns the parts of a text that say what the query is about. They are in order and don't overlap.
@@ -94,12 +113,15 @@ pub fn search(query: &str) -> Results {
     let definition = index.definition(&query, &tokens);
     let mut hits = Vec::from_iter(definition.map(|entry| (Group::Definition, entry)));
     for entry in index.rank(&tokens, &distinct(pairs)) {
-        let repeats = hits.iter().any(|(_, hit)| hit.target.id() == entry.target.id() && entry.kind != Kind::Puzzle);
+        let repeats = hits.iter().any(|(_, hit)| hit.target.id() == entry.target.id());
+        let repeats = repeats && ![Kind::Puzzle, Kind::Rule, Kind::Practice].contains(&entry.kind);
         let best = hits.iter().filter(|(group, _)| *group == Group::Best).count();
         let group = match entry.kind {
             _ if hits.len() == MAX_HITS || definition.is_some_and(|it| std::ptr::eq(it, entry)) => continue,
             _ if definition.is_none() && best < BEST_HITS && !repeats => Group::Best,
             Kind::Lesson => Group::Lessons,
+            Kind::Rule => Group::Rules,
+            Kind::Practice => Group::Practice,
             Kind::Term => Group::Glossary,
             Kind::Scenario => Group::Scenarios,
             Kind::Puzzle => Group::Puzzles,
@@ -219,7 +241,7 @@ impl Index {
 /// A lesson explains more than a definition or a scenario on the same subject. A puzzle or a mistake explains least.
 fn preference(kind: Kind) -> f32 {
     match kind {
-        Kind::Lesson => 1.0,
+        Kind::Lesson | Kind::Rule | Kind::Practice => 1.0,
         Kind::Term | Kind::Scenario => 0.9,
         Kind::Puzzle | Kind::Mistake => 0.7,
     }

@@ -26,7 +26,8 @@ fn every_lesson_term_and_scenario_has_one_entry() {
         assert!(of_kind(Kind::Term).any(|entry| entry.answer(Lang::En) == term.en), "{:?} needs a row", term.en_forms);
     }
     let files = [include_str!("lessons.txt"), include_str!("glossary.txt"), include_str!("scenarios.txt")];
-    let without_rows = PUZZLES.len() + Variant::ALL.len();
+    let rules: usize = crate::course::chapters().iter().map(|chapter| chapter.algorithm().rules.len()).sum();
+    let without_rows = PUZZLES.len() + Variant::ALL.len() + rules + crate::course::practice::decks().count();
     assert_eq!(files.into_iter().flat_map(rows).count() + without_rows, index().entries.len(), "a row names nothing");
 }
 
@@ -81,6 +82,7 @@ fn a_hit_shows_the_sentence_that_answers() {
         ("why must proposal numbers be unique?", "Ballots must be unique"),
         ("why grant the vote again to a candidate that repeats its request?", "A candidate that repeats"),
         ("lock: predecessor already gone before the watch is set", "If the predecessor"),
+        ("what happens if two candidates get the same number of votes", "Random timeouts break the tie"),
         ("does the raft paper count the log index from 1?", "Slots count from 0"),
     ] {
         let results = search(query);
@@ -90,14 +92,38 @@ fn a_hit_shows_the_sentence_that_answers() {
 }
 
 #[test]
-fn a_caption_that_only_shares_words_with_the_query_yields_to_the_takeaway() {
+fn a_caption_that_only_shares_words_with_the_query_never_replaces_the_takeaway() {
     for query in
         ["why does n3 lose its vote after a restart", "what happens when a candidate crashes with its timer running"]
     {
         let results = search(query);
         for (_, entry) in &results.hits {
-            assert_eq!(results.answer(entry, Lang::En), entry.answer(Lang::En), "{query}");
+            assert!(results.answer(entry, Lang::En).ends_with(entry.answer(Lang::En)), "{query}");
         }
+    }
+}
+
+#[test]
+fn the_rules_of_the_summaries_answer_what_no_lesson_does() {
+    for (query, title) in [
+        ("how does a follower learn the commit index?", "A follower learns the commit index"),
+        ("follower怎么知道日志已经提交了", "A follower learns the commit index"),
+        ("when is the election timer reset?", "The election timer restarts"),
+        ("选举定时器什么时候重置", "The election timer restarts"),
+        ("how does a client find the leader?", "A client finds the leader"),
+        ("客户端怎么找到leader", "A client finds the leader"),
+        ("what if a follower gets an outdated snapshot?", "A follower gets an old snapshot"),
+        ("收到旧的快照怎么办", "A follower gets an old snapshot"),
+    ] {
+        let titles: Vec<_> = search(query).hits.iter().take(3).map(|(_, entry)| entry.title(Lang::En)).collect();
+        assert!(titles.contains(&title), "{query}: {titles:?}");
+    }
+}
+
+#[test]
+fn practice_is_found() {
+    for query in ["practice", "raft interview questions", "zookeeper 练习题", "自测"] {
+        assert!(search(query).hits.iter().take(4).any(|(_, hit)| hit.kind == Kind::Practice), "{query}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The texts of the practice cards of Paxos: the misconceptions and the two kinds of card.
+//! The texts of the practice cards of Paxos: the misconceptions and the three kinds of card.
 
 use crate::i18n::fill::catalogue;
 
@@ -17,6 +17,23 @@ catalogue! {
         waits_for_all: "A proposer needs more than a majority of promises" | "提案者需要的承诺不止多数派",
         counts_messages: "A repeated promise counts twice" | "重复的承诺算两次",
         counts_old_promises: "A promise for an older ballot still counts" | "对较旧编号的承诺仍然算数",
+        adds_ballots: "Votes in different ballots add up" | "不同编号下的票可以加在一起",
+        needs_no_majority: "A value can be chosen without a majority" | "没有多数派，值也能被选定",
+        only_latest_votes: "Only the latest votes count" | "只有最近的一票才算数",
+        needs_all_votes: "A value needs the votes of all servers" | "一个值需要所有服务器的票",
+        waiting_costs: "An acceptor that waited would lose time until the prepare came, or until a later ballot." | "接受者若要等待，就得等到准备请求到达，或者等到下一次提案。",
+        latest_costs: "The servers would find out later, through another ballot for the same value." | "服务器要等同一个值的下一次提案，才能得知结果。",
+        all_votes_cost: "The cluster would wait for its slowest server, and for any that is down." | "集群得等最慢的那台服务器，也得等宕机的服务器恢复。",
+        chosen_question: "These are all the votes so far. Is a value chosen?" | "这是到目前为止的所有投票。有值被选定了吗？",
+        chosen_legend: "Each row is one server of the cluster, with its votes in the order of time." | "每一行是集群中的一台服务器，它的投票按时间排列。",
+        one_vote: "“{value}” in {ballot}" | "{ballot} 中的“{value}”",
+        and_then: ", then " | "，然后是 ",
+        voted_for: "voted for {votes}." | "投给了 {votes}。",
+        never_voted: "has not voted." | "没有投过票。",
+        is_chosen: "“{value}” is chosen." | "“{value}”已被选定。",
+        none_is_chosen: "No value is chosen yet." | "还没有值被选定。",
+        because_majority: "{nodes} have voted for “{value}” in {ballot}, and they are a majority. No later vote undoes that." | "{nodes} 在 {ballot} 中投给了“{value}”，它们构成多数派。之后的投票改变不了这一点。",
+        because_no_majority: "A majority is {majority} servers, and no ballot has more than {count:1 vote|# votes}." | "多数派需要 {majority} 台，而任何一个编号最多只有 {count} 票。",
         acceptor_question: "{node} is an acceptor. How does it answer this request?" | "{node} 是接受者。它会怎样答复这个请求？",
         ballot_legend: "Ballots compare by round, and then by server: 2.n1 is above 1.n3, and 2.n3 is above 2.n1." | "提案编号先比轮次，再比服务器：2.n1 高于 1.n3，2.n3 高于 2.n1。",
         has_voted: "has promised {promised}, and has voted for “{voted}” in {earlier}." | "已承诺 {promised}，并在 {earlier} 中投票给了“{voted}”。",
@@ -34,17 +51,16 @@ catalogue! {
         because_higher: "{ballot} is above {promised}, and {node} has no vote to report." | "{ballot} 高于 {promised}，而 {node} 没有投票可报告。",
         because_vote: "{ballot} is above {promised}, and {node} has its vote for “{voted}” on its disk." | "{ballot} 高于 {promised}，而 {node} 的磁盘上保存着投给“{voted}”的那一票。",
         because_not_lower: "{ballot} is not below {promised}, and an acceptor checks nothing else." | "{ballot} 不低于 {promised}，而接受者不检查别的。",
-        proposer_question: "{node} wants “{value}”, and has these promises. Which value must it send in accept {ballot}?" | "{node} 想要“{value}”，并收到了这些承诺。它的接受请求 {ballot} 必须带上哪个值？",
-        promise_legend: "The cluster has five servers. Ballots compare by round, and then by server." | "集群共有五台服务器。提案编号先比轮次，再比服务器。",
+        proposer_question: "{node} is one of {count} servers. It wants “{value}”, and has these promises. Which value must it send in accept {ballot}?" | "{node} 是 {count} 台服务器之一。它想要“{value}”，并收到了这些承诺。它的接受请求 {ballot} 必须带上哪个值？",
         reports_vote: "promises {ballot}, and reports “{voted}” from {earlier}." | "承诺 {ballot}，报告 {earlier} 中的“{voted}”。",
         reports_nothing: "promises {ballot}, and reports no vote." | "承诺 {ballot}，没有投过票。",
         value: "“{value}”" | "“{value}”",
         no_value: "None yet: it needs more promises." | "还不能发：承诺不够。",
         has_sent: "{node} sends accept {ballot}, with “{value}”." | "{node} 发出接受请求 {ballot}，值为“{value}”。",
-        has_not_sent: "{node} sends no accept. It still waits for a third server to promise {ballot}." | "{node} 没有发出接受请求。它还在等第三台服务器承诺 {ballot}。",
-        because_free: "Three of five servers have promised, and none reports a vote. So {node} is free." | "五台中已有三台作出承诺，而且都没有报告投票，所以 {node} 可以自由取值。",
-        because_highest: "Three of five servers have promised. The highest reported ballot is {earlier}, with “{value}”." | "五台中已有三台作出承诺。报告中最高的编号是 {earlier}，值为“{value}”。",
-        because_copy: "{from}’s promise has arrived twice, so only two of five servers have promised." | "{from} 的承诺到达了两次，所以五台中只有两台作出了承诺。",
-        because_old: "{from}’s promise is for an older ballot, so only two of five servers have promised {ballot}." | "{from} 承诺的是较旧的编号，所以五台中只有两台承诺了 {ballot}。",
+        has_not_sent: "{node} sends no accept. It still waits for one more server to promise {ballot}." | "{node} 没有发出接受请求。它还在等另一台服务器承诺 {ballot}。",
+        because_free: "{majority} of {count} servers have promised, and none reports a vote. So {node} is free." | "{count} 台中已有 {majority} 台作出承诺，而且都没有报告投票，所以 {node} 可以自由取值。",
+        because_highest: "{majority} of {count} servers have promised. The highest reported ballot is {earlier}, with “{value}”." | "{count} 台中已有 {majority} 台作出承诺。报告中最高的编号是 {earlier}，值为“{value}”。",
+        because_copy: "{from}’s promise has arrived twice, so only {fewer} of {count} servers have promised." | "{from} 的承诺到达了两次，所以{count} 台中只有 {fewer} 台作出了承诺。",
+        because_old: "{from}’s promise is for an older ballot, so only {fewer} of {count} servers have promised {ballot}." | "{from} 承诺的是较旧的编号，所以{count} 台中只有 {fewer} 台承诺了 {ballot}。",
     }
 }

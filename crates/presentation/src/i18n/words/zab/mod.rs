@@ -11,6 +11,7 @@
 
 pub(crate) mod glossary;
 pub(crate) mod mistakes;
+pub(crate) mod practice;
 
 use crate::i18n::fill::{catalogue, fill};
 use crate::i18n::profile::Profile;

@@ -1,17 +1,16 @@
 //! What does this follower do with this append? The append is one that the walk has left in flight.
 
-use super::history::{MAX_ENTRIES, log_text};
+use super::history::{MAX_ENTRIES, THREE, log_text};
 use super::{ALWAYS_DELETES, ANY_TERM_COUNTS, KEEPS_TAIL, NEVER_DELETES, NO_CHECK, Words};
 use crate::course::practice::card::Film;
 use crate::course::practice::walk::{Walk, shuffled};
-use crate::course::practice::{Card, Choice, Misconception, Row, Rule};
+use crate::course::practice::{Card, Choice, Misconception, Order, Row};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use paxos_engine::sim::{Flight, MessageName};
 use paxos_protocols::raft::{Append, ElectionReason, LogReason, Message, Raft, Reason};
 use paxos_session::chaos::SeededRng;
 
-const HEAD: &str = "paxos 1\nprotocol raft\nnodes 3\nmanual";
 const MAX_TERMS: usize = 4;
 
 /// What the follower does, according to its own reasons.
@@ -25,28 +24,28 @@ enum Reaction {
     HasEntries,
 }
 
-pub(super) fn of_old_term(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn of_old_term(order: Order, dice: &mut SeededRng) -> Option<Card> {
     // The term must be the only thing that is wrong with the append.
     let case = find(dice, Reaction::RefusesTerm, |case| case.own_previous() == Some(case.append.after.term))?;
-    case.card(rule, dice, lang)
+    case.card(order, dice)
 }
 
-pub(super) fn without_match(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn without_match(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let reaction = if dice.once_in(4) { Reaction::LacksEntry } else { Reaction::HasOtherEntry };
-    find(dice, reaction, |_| true)?.card(rule, dice, lang)
+    find(dice, reaction, |_| true)?.card(order, dice)
 }
 
-pub(super) fn with_conflict(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn with_conflict(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let needs_tail = !dice.once_in(8);
-    find(dice, Reaction::Overwrites, |case| case.has_tail() || !needs_tail)?.card(rule, dice, lang)
+    find(dice, Reaction::Overwrites, |case| case.has_tail() || !needs_tail)?.card(order, dice)
 }
 
-pub(super) fn without_conflict(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn without_conflict(order: Order, dice: &mut SeededRng) -> Option<Card> {
     if dice.once_in(12) {
-        return find(dice, Reaction::Extends, |_| true)?.card(rule, dice, lang);
+        return find(dice, Reaction::Extends, |_| true)?.card(order, dice);
     }
-    let card = find(dice, Reaction::HasEntries, Case::has_tail)?.card(rule, dice, lang)?;
-    card.choices.iter().any(Choice::has_mistaken_run).then_some(card)
+    let card = find(dice, Reaction::HasEntries, Case::has_tail)?.card(order, dice)?;
+    card.has_mistakes_answer().then_some(card)
 }
 
 fn find(dice: &mut SeededRng, reaction: Reaction, is_telling: impl Fn(&Case) -> bool) -> Option<Case> {
@@ -54,7 +53,7 @@ fn find(dice: &mut SeededRng, reaction: Reaction, is_telling: impl Fn(&Case) -> 
         let flight = *dice.pick(&walk.flights().filter(|flight| is_legible(walk, flight)).collect::<Vec<_>>())?;
         Case::new(walk, flight).filter(|case| case.reaction == reaction && is_telling(case))
     };
-    let mut walk = Walk::new(HEAD, None);
+    let mut walk = Walk::new(THREE, None);
     for _ in 0..MAX_TERMS {
         if let Some(case) = walk.play_term(dice, &mut look)? {
             return Some(case);
@@ -156,25 +155,19 @@ impl Case {
         }
     }
 
-    fn card(&self, rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+    fn card(&self, Order { rule, lang, .. }: Order, dice: &mut SeededRng) -> Option<Card> {
         let words = Words::of(lang);
         let right = self.result(&self.after);
         let proof = self.film(&self.before, &self.after, lang);
         let before = self.before.with_mistake(ALWAYS_DELETES.mistake?).filter(|it| it.has_same_disks(&self.before));
-        let mistaken = before.and_then(|before| Some((before.after(self.name)?, before)));
+        let mistaken = before.and_then(|before| before.after(self.name));
         let choice = |log: Option<Vec<u32>>| {
             let is_right = log == right;
-            let mistaken = mistaken.as_ref().filter(|(after, _)| !is_right && self.result(after) == log);
-            let misconception = mistaken.map(|_| &ALWAYS_DELETES).or(self.misconception(log.as_ref()));
+            let is_mistakes_answer = !is_right && mistaken.as_ref().is_some_and(|after| self.result(after) == log);
+            let belief = if is_mistakes_answer { Some(&ALWAYS_DELETES) } else { self.misconception(log.as_ref()) };
             let text = if log.is_some() { words.accepts } else { words.rejects };
-            Choice {
-                row: Row { text: text.to_owned(), terms: log.unwrap_or_default(), ..Row::default() },
-                is_right,
-                reason: String::new(),
-                misconception: misconception.filter(|_| !is_right),
-                proof: proof.clone(),
-                mistaken: mistaken.map(|(after, before)| self.film(before, after, lang)),
-            }
+            let row = Row { terms: log.unwrap_or_default(), ..Row::new("", text.to_owned()) };
+            Choice { is_mistakes_answer, ..Choice::new(row, is_right, belief, &proof) }
         };
         let results = shuffled(dice, self.plausible_logs()).into_iter().map(Some).chain([None]);
         Some(Card {
@@ -198,8 +191,8 @@ impl Case {
             &[("term", &self.append.term), ("slot", &previous), ("previous", &self.append.after.term)],
         );
         vec![
-            Row { label: to.to_string(), text: own_term, first_slot: 0, terms: self.log() },
-            Row { label: from.to_string(), text: append, first_slot: self.first_slot(), terms: self.entries() },
+            Row { terms: self.log(), ..Row::new(to, own_term) },
+            Row { first_slot: self.first_slot(), terms: self.entries(), ..Row::new(from, append) },
         ]
     }
 

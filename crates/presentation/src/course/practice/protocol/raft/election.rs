@@ -1,49 +1,56 @@
-//! Which of these five logs could win an election? Each server stands in a copy of the walk.
+//! Which of these logs could win an election? Each server stands in a copy of the walk.
 
+use super::history::{FIVE, THREE};
 use super::{ANYBODY_WINS, LONGER_WINS, ONLY_NEWEST_WINS, Words};
 use crate::course::practice::card::Film;
-use crate::course::practice::walk::Walk;
-use crate::course::practice::{Card, Choice, Row, Rule};
+use crate::course::practice::walk::{Walk, shuffled};
+use crate::course::practice::{Card, Choice, Order, Row};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use crate::i18n::naming::node_list;
 use paxos_engine::node::{Kind, LogEnd, NodeId};
+use paxos_engine::sim::Command;
 use paxos_protocols::raft::Raft;
 use paxos_session::chaos::SeededRng;
 use std::collections::BTreeSet;
 
-const HEAD: &str = "paxos 1\nprotocol raft\nnodes 5\nmanual";
 const MAX_TERMS: usize = 4;
 const MIN_DIFFERENT_LOGS: usize = 3;
+
+/// The settings, and the number of servers that are down. With all of five up, three logs or more can always win.
+type Shape = (&'static str, usize);
+const SHAPES: [Shape; 4] = [(FIVE, 0), (THREE, 0), (FIVE, 1), (FIVE, 2)];
 
 /// Says whether a server makes the logs worth a card.
 type Test = fn(&Walk<Raft>, NodeId) -> bool;
 
 /// A log loses although it is longer than one that wins.
-pub(super) fn by_last_term(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn by_last_term(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let test: Test = |walk, server| loses_to(walk, server, |own, winner| own.length > winner.length);
-    deal(rule, dice, lang, test).filter(|card| {
+    deal(order, dice, &SHAPES, test).filter(|card| {
         card.choices.iter().any(|choice| choice.misconception.is_some_and(|it| it.mistake == LONGER_WINS.mistake))
     })
 }
 
 /// A log loses although it ends in the same term as one that wins.
-pub(super) fn by_length(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
-    deal(rule, dice, lang, |walk, server| loses_to(walk, server, |own, winner| own.term == winner.term))
+pub(super) fn by_length(order: Order, dice: &mut SeededRng) -> Option<Card> {
+    deal(order, dice, &SHAPES, |walk, server| loses_to(walk, server, |own, winner| own.term == winner.term))
 }
 
-/// A log wins although two others are newer.
-pub(super) fn without_newest_log(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
-    deal(rule, dice, lang, |walk, server| walk.likely_voters(server).len() + 1 == walk.majority())
+/// A log wins although it gets no more votes than it needs.
+pub(super) fn without_newest_log(order: Order, dice: &mut SeededRng) -> Option<Card> {
+    // With two of five down, a winner needs every vote.
+    deal(order, dice, &SHAPES[..3], |walk, server| walk.likely_voters(server).len() + 1 == walk.majority())
 }
 
 fn loses_to(walk: &Walk<Raft>, server: NodeId, is_telling: fn(LogEnd, LogEnd) -> bool) -> bool {
-    let mut winners = walk.servers().into_iter().filter(|other| walk.is_likely_to_win(*other));
+    let mut winners = walk.running().into_iter().filter(|other| walk.is_likely_to_win(*other));
     !walk.is_likely_to_win(server) && winners.any(|other| is_telling(walk.disk(server).end(), walk.disk(other).end()))
 }
 
-fn deal(rule: &'static Rule, dice: &mut SeededRng, lang: Lang, test: Test) -> Option<Card> {
-    let walk = find_logs(dice, test)?;
+fn deal(order: Order, dice: &mut SeededRng, shapes: &[Shape], test: Test) -> Option<Card> {
+    let Order { rule, lang, .. } = order;
+    let walk = find_logs(order.shape(shapes), dice, test)?;
     let words = Words::of(lang);
     let replay = |misconception: &'static super::Misconception| {
         Some((misconception, walk.with_mistake(misconception.mistake?)?))
@@ -51,40 +58,44 @@ fn deal(rule: &'static Rule, dice: &mut SeededRng, lang: Lang, test: Test) -> Op
     let mistaken = [replay(&LONGER_WINS)?, replay(&ANYBODY_WINS)?];
     let choice = |server| {
         let election = Election::of(&walk, server, lang)?;
-        let mistaken_win = mistaken.iter().filter(|_| !election.is_won).find_map(|(misconception, walk)| {
-            Election::of(walk, server, lang).filter(|other| other.is_won).map(|other| (*misconception, other.film))
-        });
-        let (misconception, mistaken) = mistaken_win.unzip();
-        let is_outranked = election.voters.len() + 1 < walk.servers().len();
+        let lets_it_win = |walk: &Walk<Raft>| Election::of(walk, server, lang).is_some_and(|other| other.is_won);
+        let misconception = mistaken.iter().find(|(_, walk)| !election.is_won && lets_it_win(walk)).map(|it| it.0);
+        let is_outranked = election.voters.len() + 1 < walk.running().len();
         Some(Choice {
             row: Row { label: server.to_string(), terms: walk.terms(server), ..Row::default() },
             is_right: election.is_won,
             reason: election.reason(is_outranked, lang),
             misconception: misconception.or((election.is_won && is_outranked).then_some(&ONLY_NEWEST_WINS)),
             proof: election.film,
-            mistaken,
+            is_mistakes_answer: misconception.is_some(),
         })
     };
+    let down = |server| Row { terms: walk.terms(server), ..Row::new(server, words.is_down.to_owned()) };
     Some(Card {
         rule,
         question: words.election_question.to_owned(),
-        facts: Vec::new(),
-        choices: walk.servers().into_iter().map(choice).collect::<Option<_>>()?,
+        facts: walk.servers().into_iter().filter(|it| !walk.running().contains(it)).map(down).collect(),
+        choices: walk.running().into_iter().map(choice).collect::<Option<_>>()?,
         takes_several: true,
         legend: words.election_legend,
-        reason: words.election_reason.to_owned(),
+        reason: fill(words.election_reason, &[("majority", &walk.majority()), ("count", &walk.servers().len())]),
     })
 }
 
-fn find_logs(dice: &mut SeededRng, test: Test) -> Option<Walk<Raft>> {
-    let mut walk = Walk::<Raft>::new(HEAD, None);
-    let servers = walk.servers();
+fn find_logs((head, down): Shape, dice: &mut SeededRng, test: Test) -> Option<Walk<Raft>> {
+    let mut walk = Walk::<Raft>::new(head, None);
     walk.play_calm_term(dice)?;
     for _ in 0..MAX_TERMS {
         walk.play_term(dice, &mut |_, _| None::<()>)?;
-        let ends: BTreeSet<_> = servers.iter().map(|server| walk.disk(*server).end()).collect();
-        if ends.len() >= MIN_DIFFERENT_LOGS && servers.iter().any(|server| test(&walk, *server)) {
-            return Some(walk);
+        let mut candidate = walk.clone();
+        // Retired rules have no crashes, and must not lose a throw of their dice here.
+        if down > 0 {
+            shuffled(dice, walk.servers())[..down].iter().try_for_each(|it| candidate.run(Command::Crash(*it)))?;
+        }
+        let running = candidate.running();
+        let ends: BTreeSet<_> = running.iter().map(|server| walk.disk(*server).end()).collect();
+        if ends.len() >= MIN_DIFFERENT_LOGS && running.iter().any(|server| test(&candidate, *server)) {
+            return Some(candidate);
         }
     }
     None
@@ -103,7 +114,7 @@ impl Election {
         let mut later = walk.clone();
         later.stand(candidate)?;
         let term = later.disk(candidate).term;
-        let others: Vec<_> = walk.servers().into_iter().filter(|other| *other != candidate).collect();
+        let others: Vec<_> = walk.running().into_iter().filter(|other| *other != candidate).collect();
         others.iter().try_for_each(|other| later.deliver_newest(candidate, *other, &[Kind::RequestVote]))?;
         others.iter().try_for_each(|other| later.deliver_newest(*other, candidate, &[Kind::Vote, Kind::Deny]))?;
         let voters = others.into_iter().filter(|other| later.disk(*other).voted_for == Some(candidate)).collect();

@@ -1,7 +1,7 @@
 //! Walks through a few terms in which leaders reach only some of their followers, so that the logs differ.
 
 use crate::course::practice::walk::{Walk, shuffled};
-use paxos_engine::node::{Kind, NodeId, TimerName, Value};
+use paxos_engine::node::{Kind, NodeId, TimerName};
 use paxos_engine::sim::Command;
 use paxos_protocols::raft::{Raft, Role};
 use paxos_session::chaos::SeededRng;
@@ -9,6 +9,9 @@ use paxos_session::chaos::SeededRng;
 /// A longer log would not fit on a phone.
 pub(super) const MAX_ENTRIES: usize = 6;
 const MAX_STEPS_IN_TERM: u64 = 9;
+
+pub(super) const THREE: &str = "paxos 1\nprotocol raft\nnodes 3\nmanual";
+pub(super) const FIVE: &str = "paxos 1\nprotocol raft\nnodes 5\nmanual";
 
 type Look<'a, T> = &'a mut dyn FnMut(&Walk<Raft>, &mut SeededRng) -> Option<T>;
 
@@ -22,10 +25,10 @@ impl Walk<Raft> {
         server.is_some_and(|server| matches!(server.role(), Role::Leader(_)))
     }
 
-    /// Returns the other servers whose logs are no newer. This only guides the walk.
+    /// Returns the other running servers whose logs are no newer. This only guides the walk.
     pub(super) fn likely_voters(&self, candidate: NodeId) -> Vec<NodeId> {
         let is_voter = |other: &NodeId| *other != candidate && self.disk(*other).end() <= self.disk(candidate).end();
-        self.servers().into_iter().filter(is_voter).collect()
+        self.running().into_iter().filter(is_voter).collect()
     }
 
     pub(super) fn is_likely_to_win(&self, candidate: NodeId) -> bool {
@@ -108,12 +111,7 @@ impl Walk<Raft> {
         if self.world().running_node(client)?.client()?.waits_for().is_some() {
             self.reboot(client)?;
         }
-        let value = Value::new(&format!("x={}", self.disk(client).asked + 1)).ok()?;
-        self.run(Command::Propose { node: client, value, crash_after: None })?;
-        while self.flights().next_back()?.name.to != leader {
-            self.run(Command::Fire { node: client, crash_after: None })?;
-        }
-        self.deliver_newest(client, leader, &[Kind::Request])
+        self.ask(leader, self.disk(client).asked + 1)
     }
 }
 

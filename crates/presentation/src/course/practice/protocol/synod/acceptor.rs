@@ -1,18 +1,16 @@
 //! How does this acceptor answer? The prepare or the accept is one that the walk has left in flight.
 
-use super::history::has_vote;
+use super::history::{THREE, has_vote};
 use super::{FORGETS_PROMISE, FORGETS_VOTE, NEEDS_PREPARE, PROMISES_ANY, VOTES_ANY, VOTES_ONCE, Words};
 use crate::course::practice::card::Film;
 use crate::course::practice::walk::{Walk, shuffled};
-use crate::course::practice::{Card, Choice, Misconception, Row, Rule};
+use crate::course::practice::{Card, Choice, Misconception, Order, Row};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use paxos_engine::node::{Ballot, Value, Vote};
 use paxos_engine::sim::MessageName;
 use paxos_protocols::synod::{Message, Synod};
 use paxos_session::chaos::SeededRng;
-
-const HEAD: &str = "paxos 1\nnodes 3\nproposers n1 n2 n3\nmanual";
 
 #[derive(Clone, PartialEq)]
 enum Reply {
@@ -24,38 +22,34 @@ enum Reply {
     Waits,
 }
 
-pub(super) fn of_lower_ballot(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn of_lower_ballot(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let is_accept = dice.once_in(2);
     let case = find(dice, false, |case| case.reply == Reply::Refuses && case.value.is_some() == is_accept)?;
-    case.card(rule, lang).filter(has_mistaken_run)
+    case.card(order).filter(Card::has_mistakes_answer)
 }
 
-pub(super) fn after_restart(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
-    let card = find(dice, true, |case| case.reply == Reply::Refuses)?.card(rule, lang)?;
+pub(super) fn after_restart(order: Order, dice: &mut SeededRng) -> Option<Card> {
+    let card = find(dice, true, |case| case.reply == Reply::Refuses)?.card(order)?;
     let is_forgetful = |choice: &Choice| choice.misconception.is_some_and(|it| it.mistake == FORGETS_PROMISE.mistake);
     card.choices.iter().any(is_forgetful).then_some(card)
 }
 
-pub(super) fn of_higher_prepare(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn of_higher_prepare(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let has_voted = !dice.once_in(5);
     let has_restarted = !dice.once_in(3);
     let is_telling = |case: &Case| matches!(&case.reply, Reply::Promises(vote) if vote.is_some() == has_voted);
-    find(dice, has_restarted, is_telling)?.card(rule, lang)
+    find(dice, has_restarted, is_telling)?.card(order)
 }
 
-pub(super) fn of_higher_accept(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn of_higher_accept(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let has_restarted = dice.once_in(3);
     let changes_value = !dice.once_in(6);
     let is_telling = |case: &Case| case.reply == Reply::Votes && case.has_other_vote() == changes_value;
-    find(dice, has_restarted, is_telling)?.card(rule, lang)
-}
-
-fn has_mistaken_run(card: &Card) -> bool {
-    card.choices.iter().any(Choice::has_mistaken_run)
+    find(dice, has_restarted, is_telling)?.card(order)
 }
 
 fn find(dice: &mut SeededRng, has_restarted: bool, is_telling: impl Fn(&Case) -> bool) -> Option<Case> {
-    let mut walk = Walk::<Synod>::new(HEAD, None);
+    let mut walk = Walk::<Synod>::new(THREE, None);
     let ballots = 2 + dice.below(4);
     walk.play_ballots(dice, ballots)?;
     let flights = shuffled(dice, walk.flights().collect());
@@ -168,7 +162,7 @@ impl Case {
         }
     }
 
-    fn card(&self, rule: &'static Rule, lang: Lang) -> Option<Card> {
+    fn card(&self, Order { rule, lang, .. }: Order) -> Option<Card> {
         let words = Words::of(lang);
         let (_, proof) = self.play(&self.before, lang)?;
         let replay = |misconception: &'static Misconception| {
@@ -180,14 +174,8 @@ impl Case {
             let is_right = reply == self.reply;
             let mistaken = mistaken.iter().find(|(_, (given, _))| !is_right && *given == reply);
             let misconception = mistaken.map(|(misconception, _)| *misconception).or(self.belief(&reply));
-            Choice {
-                row: Row { text: self.reply_text(&reply, lang), ..Row::default() },
-                is_right,
-                reason: String::new(),
-                misconception: misconception.filter(|_| !is_right),
-                proof: proof.clone(),
-                mistaken: mistaken.map(|(_, (_, film))| film.clone()),
-            }
+            let row = Row::new("", self.reply_text(&reply, lang));
+            Choice { is_mistakes_answer: mistaken.is_some(), ..Choice::new(row, is_right, misconception, &proof) }
         };
         Some(Card {
             rule,

@@ -9,6 +9,10 @@ use paxos_session::chaos::SeededRng;
 /// What the proposers n1, n2 and n3 want.
 pub(super) const VALUES: [&str; 3] = ["blue", "green", "red"];
 
+pub(super) const THREE: &str = "paxos 1\nnodes 3\nproposers n1 n2 n3\nmanual";
+pub(super) const FIVE: &str = "paxos 1\nnodes 5\nproposers n1 n2 n3\nmanual";
+pub(super) const SEVEN: &str = "paxos 1\nnodes 7\nproposers n1 n2 n3\nmanual";
+
 impl Walk<Synod> {
     pub(super) fn proposer(&self, node: NodeId) -> Option<&Proposer> {
         self.world().running_node(node).map(Synod::proposer)
@@ -40,10 +44,11 @@ impl Walk<Synod> {
     }
 
     pub(super) fn play_ballots(&mut self, dice: &mut SeededRng, count: u64) -> Option<()> {
-        (0..count).try_for_each(|_| self.play_ballot(dice))
+        (0..count).try_for_each(|_| self.play_ballot(dice, 1))
     }
 
-    fn play_ballot(&mut self, dice: &mut SeededRng) -> Option<()> {
+    /// The accept reaches at most `reach` other servers.
+    pub(super) fn play_ballot(&mut self, dice: &mut SeededRng, reach: u64) -> Option<()> {
         let proposer = self.pick_proposer(dice)?;
         let ballot = self.begin(proposer)?;
         let promises = self.majority() - 1 - usize::from(dice.once_in(5));
@@ -51,7 +56,7 @@ impl Walk<Synod> {
             self.collect_promise(proposer, acceptor)?;
         }
         if matches!(self.proposer(proposer)?.phase(), Phase::Proposing { .. }) {
-            for acceptor in self.willing(dice, ballot).into_iter().take(dice.below(2) as usize) {
+            for acceptor in self.willing(dice, ballot).into_iter().take(dice.below(reach + 1) as usize) {
                 self.deliver_newest(proposer, acceptor, &[Kind::Accept])?;
             }
         }

@@ -1,21 +1,19 @@
 //! Which value must this proposer send? The card lists its promises, of which the last is about to arrive.
 
-use super::history::{VALUES, has_vote};
+use super::history::{FIVE, SEVEN, THREE, VALUES, has_vote};
 use super::{
     ANY_VOTE_WINS, COUNTS_MESSAGES, COUNTS_OLD_PROMISES, KEEPS_OWN_VALUE, MOST_VOTES_WIN, OLDEST_VOTE_WINS,
     WAITS_FOR_ALL, Words,
 };
 use crate::course::practice::card::Film;
 use crate::course::practice::walk::Walk;
-use crate::course::practice::{Card, Choice, Misconception, Row, Rule};
+use crate::course::practice::{Card, Choice, Misconception, Order, Row};
 use crate::i18n::Lang;
 use crate::i18n::fill::fill;
 use paxos_engine::node::{Ballot, Kind, NodeId, Vote};
 use paxos_engine::sim::{Command, MessageName};
 use paxos_protocols::synod::{Message, Phase, Reason, Synod};
 use paxos_session::chaos::SeededRng;
-
-const HEAD: &str = "paxos 1\nnodes 5\nproposers n1 n2 n3\nmanual";
 
 /// The kind of the last promise.
 #[derive(Clone, Copy, PartialEq)]
@@ -25,19 +23,22 @@ enum Last {
     OfOldBallot,
 }
 
-pub(super) fn with_one_value(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn with_one_value(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let is_free = dice.once_in(5);
-    let case = Case::new(dice, Last::New).filter(|case| case.reported_values().len() == usize::from(!is_free))?;
-    case.card(rule, lang).filter(|card| is_free || card.choices.iter().any(Choice::has_mistaken_run))
+    let case = Case::new(order.shape(&[FIVE, THREE, SEVEN]), dice, Last::New)
+        .filter(|case| case.reported_values().len() == usize::from(!is_free))?;
+    case.card(order).filter(|card| is_free || card.has_mistakes_answer())
 }
 
-pub(super) fn with_two_values(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
-    Case::new(dice, Last::New).filter(|case| case.reported_values().len() > 1)?.card(rule, lang)
+pub(super) fn with_two_values(order: Order, dice: &mut SeededRng) -> Option<Card> {
+    Case::new(order.shape(&[FIVE, THREE, SEVEN]), dice, Last::New)
+        .filter(|case| case.reported_values().len() > 1)?
+        .card(order)
 }
 
-pub(super) fn without_majority(rule: &'static Rule, dice: &mut SeededRng, lang: Lang) -> Option<Card> {
+pub(super) fn without_majority(order: Order, dice: &mut SeededRng) -> Option<Card> {
     let last = if dice.once_in(2) { Last::Copy } else { Last::OfOldBallot };
-    Case::new(dice, last)?.card(rule, lang).filter(|card| card.choices.iter().any(Choice::has_mistaken_run))
+    Case::new(order.shape(&[FIVE, SEVEN]), dice, last)?.card(order).filter(Card::has_mistakes_answer)
 }
 
 struct Promise {
@@ -56,25 +57,26 @@ struct Case {
 }
 
 impl Case {
-    fn new(dice: &mut SeededRng, kind: Last) -> Option<Self> {
-        let mut walk = Walk::<Synod>::new(HEAD, None);
+    fn new(head: &'static str, dice: &mut SeededRng, kind: Last) -> Option<Self> {
+        let mut walk = Walk::<Synod>::new(head, None);
         let ballots = dice.below(5);
         walk.play_ballots(dice, ballots)?;
         let proposer = walk.pick_proposer(dice)?;
         let mut ballot = walk.begin(proposer)?;
-        let [first, second, ..] = walk.willing(dice, ballot)[..] else { return None };
-        walk.deliver_newest(proposer, second, &[Kind::Prepare])?;
-        let mut last = walk.newest(second, proposer, &[Kind::Promise])?;
+        let mut early = walk.willing(dice, ballot).get(..walk.majority() - 1)?.to_vec();
+        let late = early.pop()?;
+        walk.deliver_newest(proposer, late, &[Kind::Prepare])?;
+        let mut last = walk.newest(late, proposer, &[Kind::Promise])?;
         if kind == Last::OfOldBallot {
             ballot = walk.begin(proposer)?;
         }
         if kind == Last::Copy {
+            early.pop();
             walk.run(Command::Duplicate(last))?;
             walk.deliver(last)?;
-            last = walk.newest(second, proposer, &[Kind::Promise])?;
-        } else {
-            walk.collect_promise(proposer, first)?;
+            last = walk.newest(late, proposer, &[Kind::Promise])?;
         }
+        early.into_iter().try_for_each(|acceptor| walk.collect_promise(proposer, acceptor))?;
         let promises = promises_of(&walk, proposer, last)?;
         Some(Self { before: walk, ballot, promises, last, kind })
     }
@@ -96,7 +98,9 @@ impl Case {
     }
 
     fn say(&self, text: &str, value: &str) -> String {
-        fill(text, &[("node", &self.proposer()), ("ballot", &self.ballot), ("value", &value)])
+        let (count, majority) = (self.before.servers().len(), self.before.majority());
+        let text = fill(text, &[("count", &count), ("majority", &majority), ("fewer", &(majority - 1))]);
+        fill(&text, &[("node", &self.proposer()), ("ballot", &self.ballot), ("value", &value)])
     }
 
     /// Delivers the last promise in a copy of a walk, and returns the value that the proposer then sends.
@@ -125,7 +129,7 @@ impl Case {
         }
     }
 
-    fn card(&self, rule: &'static Rule, lang: Lang) -> Option<Card> {
+    fn card(&self, Order { rule, lang, .. }: Order) -> Option<Card> {
         let words = Words::of(lang);
         let (right, proof) = self.play(&self.before, lang)?;
         // A mistake that has already changed an earlier ballot would show other promises than the card.
@@ -142,14 +146,8 @@ impl Case {
             let mistaken = mistaken.iter().find(|(_, (sent, _))| !is_right && !is_popular && *sent == value);
             let misconception = mistaken.map(|(misconception, _)| *misconception).or(self.belief(value));
             let text = self.say(if value.is_some() { words.value } else { words.no_value }, value.unwrap_or_default());
-            Choice {
-                row: Row { text, ..Row::default() },
-                is_right,
-                reason: String::new(),
-                misconception: misconception.filter(|_| !is_right),
-                proof: proof.clone(),
-                mistaken: mistaken.map(|(_, (_, film))| film.clone()),
-            }
+            let choice = Choice::new(Row::new("", text), is_right, misconception, &proof);
+            Choice { is_mistakes_answer: mistaken.is_some(), ..choice }
         };
         Some(Card {
             rule,
@@ -157,7 +155,7 @@ impl Case {
             facts: self.promises.iter().map(|promise| promise.row(lang)).collect(),
             choices: VALUES.into_iter().map(Some).chain([None]).map(choice).collect(),
             takes_several: false,
-            legend: words.promise_legend,
+            legend: words.ballot_legend,
             reason: self.reason(lang)?,
         })
     }
