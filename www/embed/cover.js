@@ -10,7 +10,7 @@ const ENGLISH = {
   link: "This link cannot be read: ",
   moment: "There is no such moment: ",
   line: "line #: ",
-  again: "Retry",
+  again: "Try again",
   loading: "Loading …",
   play: "Play",
 };
@@ -21,7 +21,7 @@ const CHINESE = {
   link: "无法读取此链接：",
   moment: "没有这个时刻：",
   line: "第 # 行：",
-  again: "重试",
+  again: "再试一次",
   loading: "正在加载……",
   play: "播放",
 };

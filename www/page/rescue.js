@@ -16,7 +16,7 @@ const TEXTS = {
     copied: "Copied.",
     selected: "Selected; copy it with your keyboard.",
     without: "Open without this run",
-    aside: "“Open without this run” sets the run aside. You can find it later under “Scenarios”.",
+    aside: "“Open without this run” sets the run aside. You can find it later under “Examples”.",
     details: "Technical details",
   },
   zh: {
@@ -33,7 +33,7 @@ const TEXTS = {
     copied: "已复制。",
     selected: "已选中，请用键盘复制。",
     without: "不载入此次运行",
-    aside: "“不载入此次运行”会将它另行保存，之后可在“场景”中找到。",
+    aside: "“不载入此次运行”会将它另行保存，之后可在“示例”中找到。",
     details: "技术细节",
   },
 };

@@ -17,13 +17,13 @@ const TOO_MANY_ENTRIES = [
 ];
 
 const NOT_LOADED = {
-  en: ["The viewer could not be downloaded. Check your connection.", "Retry"],
-  "zh-Hans": ["查看器未能下载。请检查网络连接。", "重试"],
+  en: ["The viewer could not be downloaded. Check your connection.", "Try again"],
+  "zh-Hans": ["查看器未能下载。请检查网络连接。", "再试一次"],
 };
 
 const FORBIDDEN = {
-  en: ["This site’s Content Security Policy forbids WebAssembly. Its owner has to add 'wasm-unsafe-eval' to script-src.", "Retry"],
-  "zh-Hans": ["本网站的内容安全策略（CSP）禁止了 WebAssembly。网站的所有者需要在 script-src 中加上 'wasm-unsafe-eval'。", "重试"],
+  en: ["This site’s Content Security Policy forbids WebAssembly. Its owner has to add 'wasm-unsafe-eval' to script-src.", "Try again"],
+  "zh-Hans": ["本网站的内容安全策略（CSP）禁止了 WebAssembly。网站的所有者需要在 script-src 中加上 'wasm-unsafe-eval'。", "再试一次"],
 };
 
 const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("paxos-worker", {

@@ -121,3 +121,18 @@ fn an_impossible_puzzle_is_solved_by_saying_so() {
     assert_eq!(outcomes("overturn"), [Outcome::Solved, Outcome::Unsolved]);
     assert_eq!(outcomes("green-wins"), [Outcome::Unsolved; 2]);
 }
+
+#[test]
+fn solutions_to_released_texts_keep_their_marks() {
+    let reworded = named("green-wins").text().replace("“Blue” wins", "“blue” wins").replace("plain ", "# plain ");
+    let replaced = include_str!("../src/course/mark/one-message.paxos");
+    for (id, text, edit) in
+        [("green-wins", &reworded[..], "lose n1->n2 accept"), ("one-message", replaced, "lose n1->n2 append slot 2")]
+    {
+        let run = Session::new(parse(text).expect(id));
+        let edits = run.parse_moves(edit).expect(id);
+        let link = run.with_edits(&edits).expect(id).hand_in().expect("a link");
+        let marker = ClassMarker::new(&Session::new(scenario(named(id))), Lang::En).expect("a task");
+        assert_eq!(marker.mark(&read_class_list(&link).expect("a list")[0]).outcome, Outcome::Solved, "{id}");
+    }
+}

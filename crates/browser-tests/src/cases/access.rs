@@ -80,7 +80,7 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     found.look(&page, "with a node down").await?;
     page.press("Escape").await?;
     page.gone("dialog", "n2").await?;
-    for menu in ["Tools", "Redo and branches", "Why?"] {
+    for menu in ["Tools", "Redo and branches", "Ask why an outcome"] {
         page.click("button", starts_with(menu)).await?;
         found.look(&page, &format!("with the menu “{menu}”")).await?;
         page.press("Escape").await?;

@@ -322,7 +322,9 @@ async fn chaos_finds_a_mistake_shrinks_it_and_plays_it(fixture: Fixture) -> Resu
     );
     page.click("button", "Play it").await?;
     page.gone("dialog", DIALOG).await?;
+    crate::menus::open_outcomes(&page).await?;
     page.find("button", starts_with("Agreement is broken")).await?;
+    page.press("Escape").await?;
     let text = shared_text(&page).await?;
     ensure!(text.contains("seed ") && text.contains(&steps), "the opened scenario is {text}");
 

@@ -176,7 +176,7 @@ async fn frame_parameters_take_effect(fixture: Fixture) -> Result<()> {
     until_tick(&page, tick(&page).await? + 1).await?;
     page.click("button", "暂停").await?;
     page.find("button", "播放").await?;
-    page.find("link", starts_with("在 Playground 中打开")).await?;
+    page.find("link", starts_with("在“自由探索”中打开")).await?;
     ensure!(!page.url().await?.contains('#'), "the frame changed its address to {}", page.url().await?);
     // A frame stores nothing.
     page.press("1").await?;

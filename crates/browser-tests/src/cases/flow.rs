@@ -94,8 +94,8 @@ async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result
     page.says("After your edit, green is chosen instead of blue.").await?;
     page.until("the old outcome is a ghost", "return document.querySelector('.flow-ghost')").await?;
     let reader = follow(&fixture, &shared_link(&page, true).await?).await?;
-    reader.says("The sender’s moves:").await?;
-    reader.says("drop Accept n1 → n2").await?;
+    reader.says("This is your own copy.").await?;
+    reader.says("dropped n1’s accept to n2").await?;
     reader.says("Move 3 decides the run. Without it, blue is chosen instead of green.").await?;
     reader.click("button", "Watch from the start").await?;
     reader.says("“green” is chosen.").await?;

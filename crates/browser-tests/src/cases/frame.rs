@@ -164,7 +164,7 @@ async fn a_lesson_page_reads_and_plays(fixture: Fixture) -> Result<()> {
     enter(&page).await?;
     page.says(first).await?;
     page.leave_frame().await?;
-    page.click("link", "简体中文").await?;
+    page.click("link", "中文").await?;
     page.says("逐步回顾").await?;
     enter(&page).await?;
     page.find_guessed("button", "播放").await?;

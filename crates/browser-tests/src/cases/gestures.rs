@@ -142,7 +142,8 @@ async fn gestures_drop_partition_and_pan(fixture: Fixture) -> Result<()> {
     page.press("Home").await?;
     until_moment(&page, "0").await?;
     // Just above the axis, a drag has nothing to edit. On the axis, it would take WebKitGTK's scroll bar.
-    let (x, y) = (500.0, center(&page, ".flow > .menu").await?.1 - 16.0);
+    let bottom = page.script("return document.querySelector('.flow').getBoundingClientRect().bottom", vec![]).await?;
+    let (x, y) = (500.0, bottom.as_f64().unwrap_or_default().round() - 32.0);
     perform(&page, "mouse", stroke(&[(x, y), (x - 20.0, y), (x - 50.0, y)], 0)).await?;
     page.until("the diagram follows", "return document.querySelector('.flow-scroll').scrollLeft === 50").await?;
     ensure!(moment(&page).await? == "0", "dragging the diagram moved the cursor");

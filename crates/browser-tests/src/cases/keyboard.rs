@@ -142,7 +142,7 @@ async fn tab_reaches_every_control(fixture: Fixture) -> Result<()> {
         "button Play",
         "button One step",
         "slider Point in time",
-        "button This moment",
+        "button This step",
         "button Speed",
     ] {
         ensure!(

@@ -62,7 +62,9 @@ async fn a_mistake_is_switched_on_found_played_and_switched_off(fixture: Fixture
     page.until("the dialog scrolls to the result's button", in_view).await?;
     page.click("button", "Play it").await?;
     page.gone("dialog", CHECK).await?;
+    crate::menus::open_outcomes(&page).await?;
     page.find("button", starts_with("Agreement is broken")).await?;
+    page.press("Escape").await?;
 
     open_dialog(&page, CHIP, LAB).await?;
     page.click("button", "Switch all off").await?;

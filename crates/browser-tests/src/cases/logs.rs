@@ -50,7 +50,6 @@ async fn a_figure_shows_its_steps_and_opens_one(fixture: Fixture) -> Result<()> 
     page.resize(720, 440).await?;
     page.until("the steps show the logs", HAS_STRIP).await?;
     expect_no_violation(&page, "with a strip of steps").await?;
-    crate::menus::open_outcomes(&page).await?;
     page.click("button", starts_with("n1 must discard")).await?;
     page.until("the step opens into the flow", "return document.querySelector('.flow-heads .entry-struck')").await?;
     page.click("button", "All steps").await?;

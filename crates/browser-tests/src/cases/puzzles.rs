@@ -66,8 +66,9 @@ async fn an_edit_plays_forward_until_a_tap_skips_it(fixture: Fixture) -> Result<
     const TAP_DURING_SWEEP: &str = "return new Promise((done) => {
         new MutationObserver(() => {
             const cover = document.querySelector('.board-skip');
-            if (cover) done(!document.querySelector('#paxos-app .board-cheer') && !!document.querySelector('#paxos-app .sweep'));
-            cover?.click();
+            if (!cover || !document.querySelector('#paxos-app .sweep')) return;
+            done(!document.querySelector('#paxos-app .board-cheer'));
+            cover.click();
         }).observe(document.body, { subtree: true, childList: true });
         document.querySelector('#paxos-app .large-target[aria-label*=\"n3 to n2\"]').dispatchEvent(new MouseEvent('click', { bubbles: true }));
     })";
@@ -266,7 +267,7 @@ async fn climb(
         page.until("the puzzle is won", IS_WON).await?;
         page.script("document.querySelector('#puzzle-on').click()", vec![]).await?;
         if LAST_OF_GROUPS.contains(&number) {
-            page.find("heading", starts_with("You found out")).await?;
+            page.find("heading", "What you showed").await?;
             page.click("link", starts_with("Next")).await?;
         }
     }

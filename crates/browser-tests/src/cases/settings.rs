@@ -62,7 +62,7 @@ async fn chinese_is_chinese_throughout(fixture: Fixture) -> Result<()> {
     only_chinese(&page, "after a crash").await?;
     for (button, dialog) in [
         (containing("查看详情"), "还正确吗？"),
-        (starts_with("选择场景"), "场景"),
+        (starts_with("选择场景"), "示例"),
         (starts_with("新建运行"), "新建运行"),
         (starts_with("分享"), "分享"),
     ] {

@@ -19,6 +19,7 @@ pub use code::{CodeTest, CodeVerdict, MAX_SEEDS, is_code_task, read_seeds};
 pub use csv::to_csv;
 
 use super::practice::{CARDS_IN_ROUND, Deck};
+use super::puzzles::Puzzle;
 use crate::i18n::fill::fill;
 use crate::i18n::marking::{MarkingWords, flaw_text};
 use crate::i18n::naming::refusal_text;
@@ -27,7 +28,7 @@ use crate::i18n::{Lang, facts};
 use paxos_session::chaos::{TEST_SEED, TEST_WORK};
 use paxos_session::exercises::attempt::{Attempt, AttemptError, LinkedBranch};
 use paxos_session::scenario::link::{RunLink, encode};
-use paxos_session::scenario::{Ask, QuestionLines, Scenario, Settings, Statement, format, format_command};
+use paxos_session::scenario::{Ask, QuestionLines, Scenario, Settings, Statement, format, format_command, parse};
 use paxos_session::{Flaw, MAX_TASK_EVENTS, QuestionView, Session};
 
 /// A link may cause this many events, plus [`EVENT_FACTOR`] times as many as the teacher's run. The limit keeps an
@@ -155,6 +156,8 @@ pub struct ClassMarker {
     max_events: usize,
     lang: Lang,
     seeds: Vec<u64>,
+    /// Marks the links to an earlier run of the same built-in puzzle.
+    earlier: Option<Box<Self>>,
 }
 
 impl ClassMarker {
@@ -177,7 +180,9 @@ impl ClassMarker {
             None => None,
         };
         let max_events = (SPARE_EVENTS + EVENT_FACTOR * Attempt::untouched_events(&handout)).min(MAX_TASK_EVENTS);
+        let earlier = earlier_run(&handout).and_then(|run| Self::new(&Session::new(run), lang).ok()).map(Box::new);
         Ok(Self {
+            earlier,
             handout,
             deck: None,
             questions: review.questions,
@@ -214,6 +219,11 @@ impl ClassMarker {
     pub fn begin(&self, submission: &Submission) -> (Mark, Option<Scenario>) {
         let unnamed = || fill(self.words().unnamed, &[("line", &submission.line)]);
         let link = self.link_of(submission);
+        if let (Some(earlier), Ok(link)) = (&self.earlier, &link)
+            && link.scenario.settings == earlier.handout.settings
+        {
+            return earlier.begin(submission);
+        }
         let attempt = link.as_ref().ok().filter(|link| !self.is_untouched(link)).and_then(|link| encode(link).ok());
         let blank = Mark {
             name: submission
@@ -294,7 +304,7 @@ impl ClassMarker {
     /// Decodes the row's link. A form may collect several tasks in one row, and may repeat the teacher's link in each.
     fn link_of(&self, submission: &Submission) -> Result<RunLink, Rejection> {
         let rank = |link: &Result<RunLink, _>, is_in_every_row: bool| match link {
-            Ok(link) if !asks(&link.scenario).eq(asks(&self.handout)) || self.is_other_code_task(&link.scenario) => {
+            Ok(link) if !asks_the_same(&link.scenario, &self.handout) || self.is_other_code_task(&link.scenario) => {
                 Some(4)
             }
             Ok(link) if self.is_untouched(link) => (!is_in_every_row).then_some(3),
@@ -404,6 +414,19 @@ impl ClassMarker {
             }
         }
     }
+}
+
+/// Learners may still hand in the run that *One message* had in an earlier release.
+fn earlier_run(handout: &Scenario) -> Option<Scenario> {
+    let current = parse(Puzzle::named("one-message")?.text()).ok()?;
+    let is_built_in = handout.title == current.title && handout.settings == current.settings;
+    parse(include_str!("mark/one-message.paxos")).ok().filter(|_| is_built_in)
+}
+
+/// A built-in puzzle may have been reworded since a learner solved it.
+fn asks_the_same(one: &Scenario, other: &Scenario) -> bool {
+    let is_same_puzzle = one.is_puzzle() && one.title.en.is_some() && one.title == other.title;
+    asks(one).eq(asks(other)) || (is_same_puzzle && asks(one).map(|ask| ask.kind).eq(asks(other).map(|ask| ask.kind)))
 }
 
 fn asks(scenario: &Scenario) -> impl Iterator<Item = &Ask> {

@@ -86,7 +86,7 @@ catalogue! {
 catalogue! {
     /// The tools beside the stage, and the dock below it.
     pub struct ToolWords {
-        tools: "Tools" | "工具",
+        tools: "Actions" | "操作",
         deliver: "Deliver" | "送达",
         deliver_name: "Deliver a message" | "送达一条消息",
         deliver_hint: "Tap a message to deliver it." | "点一条消息即可送达。",

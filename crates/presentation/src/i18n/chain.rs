@@ -117,7 +117,7 @@ catalogue! {
         falls_short: "Ballot {ballot} has {shortage}, so nothing is chosen." | "编号 {ballot} {shortage}，所以没有值被选定。",
         not_chosen: "{node}’s “{value}” is not chosen." | "{node} 的“{value}”没有被选定。",
         not_committed: "“{value}” is not committed." | "“{value}”没有被提交。",
-        unknown: "No server has counted enough votes to know that “{value}” won." | "没有哪台服务器数到足够的票，所以谁也不知道“{value}”已被选定。",
+        unknown: "No server has counted enough votes to know that “{value}” is chosen." | "没有哪台服务器数到足够的票，所以谁也不知道“{value}”已被选定。",
     }
 }
 

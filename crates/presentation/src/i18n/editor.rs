@@ -6,10 +6,8 @@ catalogue! {
     /// The labels that the page shows before the editor opens.
     pub struct EditorLabels {
         scenario: "Scenario" | "场景文本",
-        about: "Write the scenario beside the stage" | "在集群图旁编写场景",
         code: "Code" | "代码",
         code_about: "Write your own server in JavaScript" | "用 JavaScript 自己写服务器",
-        add: "Add" | "添加",
     }
 }
 

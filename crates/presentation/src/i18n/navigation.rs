@@ -63,7 +63,7 @@ catalogue! {
         won: "“{value}” is chosen. Could the loss of one message have changed that? Try the arrows in the flow." | "“{value}”已被选定。丢失一条消息会改变这个结果吗？试试消息流图里的箭头。",
         won_among_many: "“{value}” is chosen. How many lost messages would have changed that? Try the arrows in the flow." | "“{value}”已被选定。要丢失多少条消息才能改变这个结果？试试消息流图里的箭头。",
         ready: "The servers have elected a leader. Send a request, or crash a server." | "服务器已选出领导者。发送一个请求，或让一台服务器崩溃。",
-        turned: "“{value}” is chosen, because of one lost message. With that message, “{rival}” would have won." | "“{value}”被选定，只因丢了一条消息。如果它没有丢，获胜的会是“{rival}”。",
+        turned: "“{value}” is chosen, because of one lost message. With that message, “{rival}” would have been chosen." | "“{value}”被选定，只因丢了一条消息。如果它没有丢，被选定的会是“{rival}”。",
         too_late: "“{value}” comes too late. “{chosen}” is already chosen, and every later ballot must carry that value." | "“{value}”来得太晚。“{chosen}”已被选定，之后的每个提案都必须沿用这个值。",
         earlier: "Propose it earlier" | "提早提议",
         crash_leader: "Crash the leader" | "让领导者崩溃",

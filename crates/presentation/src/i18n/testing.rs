@@ -33,7 +33,7 @@ catalogue! {
         invitation: "Change a line, then press Test. It looks for a run that breaks your server." | "改一行代码，然后点“测试”，它会寻找让你的服务器出错的运行。",
         no_mistakes: "These servers run your own code, so the mistakes are yours to make. Change a line, and press Test." | "这些服务器运行的是你自己的代码，所以错误也由你来写。改一行代码，然后点“测试”。",
         syntax_error: "The code has a syntax error. The stage shows the last version without one." | "代码有语法错误。图中显示的是最近一份没有错误的版本。",
-        scenario_error: "The scenario has an error. Open Scenario to correct it." | "场景有错误，请打开“场景”改正。",
+        scenario_error: "The scenario has an error. Open Tools, then Scenario, to correct it." | "场景有错误，请打开“工具”中的“场景文本”改正。",
     }
 }
 

@@ -17,6 +17,7 @@ use super::import::Import;
 use super::route::writing::{Writing, open_unless_stuck};
 use super::storage::runs::SavedRun;
 use super::tour::Touring;
+use super::workbench::Picture;
 use super::{AppState, Dialog, LinkProblem, Notice, PageAction, PageEffect, PlaybackAction, Timer};
 use paxos_engine::sim::{Command, Moment, Refusal};
 use paxos_session::scenario::{Checked, Scenario};
@@ -163,6 +164,9 @@ impl AppState {
                 let mut session = Session::new(super::live::duel(self.page.lang));
                 session.play_to(session.outline().end);
                 self.open_unchanged(session);
+                // Only the flow takes a drop in the past.
+                let panels = &mut self.page.workbench.panels;
+                panels.picture = panels.picture.filter(|picture| *picture != Picture::Stage).or(Some(Picture::Flow));
                 self.page.notify(Notice::MakePuzzle);
             }
             RunAction::OpenSaved(saved) => self.open_saved(&saved),

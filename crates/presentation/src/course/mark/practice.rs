@@ -15,6 +15,7 @@ impl ClassMarker {
         let handout = first_scenario();
         Self {
             handout,
+            earlier: None,
             deck: Some(deck),
             questions: Vec::new(),
             moves_allowed: None,

@@ -23,7 +23,6 @@ catalogue! {
         needs_all_votes: "A value needs the votes of all servers" | "一个值需要所有服务器的票",
         waiting_costs: "An acceptor that waited would lose time until the prepare came, or until a later ballot." | "接受者若要等待，就得等到准备请求到达，或者等到下一次提案。",
         latest_costs: "The servers would find out later, through another ballot for the same value." | "服务器要等同一个值的下一次提案，才能得知结果。",
-        all_votes_cost: "The cluster would wait for its slowest server, and for any that is down." | "集群得等最慢的那台服务器，也得等宕机的服务器恢复。",
         chosen_question: "These are all the votes so far. Is a value chosen?" | "这是到目前为止的所有投票。有值被选定了吗？",
         chosen_legend: "Each row is one server of the cluster, with its votes in the order of time." | "每一行是集群中的一台服务器，它的投票按时间排列。",
         one_vote: "“{value}” in {ballot}" | "{ballot} 中的“{value}”",
@@ -60,7 +59,7 @@ catalogue! {
         has_not_sent: "{node} sends no accept. It still waits for one more server to promise {ballot}." | "{node} 没有发出接受请求。它还在等另一台服务器承诺 {ballot}。",
         because_free: "{majority} of {count} servers have promised, and none reports a vote. So {node} is free." | "{count} 台中已有 {majority} 台作出承诺，而且都没有报告投票，所以 {node} 可以自由取值。",
         because_highest: "{majority} of {count} servers have promised. The highest reported ballot is {earlier}, with “{value}”." | "{count} 台中已有 {majority} 台作出承诺。报告中最高的编号是 {earlier}，值为“{value}”。",
-        because_copy: "{from}’s promise has arrived twice, so only {fewer} of {count} servers have promised." | "{from} 的承诺到达了两次，所以{count} 台中只有 {fewer} 台作出了承诺。",
-        because_old: "{from}’s promise is for an older ballot, so only {fewer} of {count} servers have promised {ballot}." | "{from} 承诺的是较旧的编号，所以{count} 台中只有 {fewer} 台承诺了 {ballot}。",
+        because_copy: "{from}’s promise has arrived twice, so only {fewer} of {count} servers have promised." | "{from} 的承诺到达了两次，所以 {count} 台中只有 {fewer} 台作出了承诺。",
+        because_old: "{from}’s promise is for an older ballot, so only {fewer} of {count} servers have promised {ballot}." | "{from} 承诺的是较旧的编号，所以 {count} 台中只有 {fewer} 台承诺了 {ballot}。",
     }
 }

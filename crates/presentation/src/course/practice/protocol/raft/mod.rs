@@ -73,7 +73,7 @@ static ONLY_NEWEST_WINS: Misconception = Misconception {
     mistake: None,
     lesson: "three-copies",
     text: |lang| Words::of(lang).only_newest_wins,
-    harm: Harm::OnlyTime(|lang| Words::of(lang).newest_costs),
+    harm: harm!("only-newest-wins", CODE, "isMajority(node, votes.length)" => "votes.length === node.all.length"),
 };
 static ANY_TERM_COUNTS: Misconception = Misconception {
     mistake: None,
@@ -127,5 +127,5 @@ static NEEDS_ALL_COPIES: Misconception = Misconception {
     mistake: None,
     lesson: "who-may-lead",
     text: |lang| Words::of(lang).needs_all_copies,
-    harm: Harm::OnlyTime(|lang| Words::of(lang).all_copies_cost),
+    harm: harm!("needs-all-copies", CODE, "!isMajority(node, holders.length + 1)" => "holders.length < peers(node).length"),
 };

@@ -161,5 +161,5 @@ static NEEDS_ALL_VOTES: Misconception = Misconception {
     mistake: None,
     lesson: "two-of-three",
     text: |lang| Words::of(lang).needs_all_votes,
-    harm: Harm::OnlyTime(|lang| Words::of(lang).all_votes_cost),
+    harm: harm!("needs-all-votes"),
 };
