@@ -213,7 +213,7 @@ async fn a_tool_acts_with_one_tap(fixture: Fixture) -> Result<()> {
         ("Propose", "n3, ", "Undo: "),
         ("Crash", "n2, ", "Undo: crash n2"),
     ] {
-        let tools = page.find("group", "Tools").await?;
+        let tools = page.find("group", "Actions").await?;
         page.click_in(Some(&tools), "button", starts_with(tool)).await?;
         page.click("button", starts_with(target)).await?;
         page.find("button", starts_with(undo)).await?;

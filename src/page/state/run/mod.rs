@@ -146,7 +146,7 @@ impl AppState {
             RunAction::OpenScenario(scenario) => self.open_own(Session::new(*scenario)),
             RunAction::OpenExample(scenario) => {
                 self.open_unchanged(super::live::open(*scenario));
-                // The menu has just said what opens, and a live cluster that the user has left is in the protocol's menu.
+                // The menu has just said what opens, and it leads back to a live cluster that the user has left.
                 self.page.notice.take_if(|_| self.page.shown.facts.is_live);
                 self.run_if_live();
             }
