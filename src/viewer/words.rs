@@ -21,7 +21,7 @@ catalogue! {
         reading: "Reading the files …" | "正在读取文件……",
         cancel: "Cancel" | "取消",
         not_loaded: "The reader could not be downloaded, so your files have not been read. Check your connection." | "读取程序未能下载，因此尚未读取你的文件。请检查网络连接。",
-        retry: "Retry" | "重试",
+        retry: "Try again" | "再试一次",
         crashed: "The reader stopped: {message}" | "读取程序停止了：{message}",
         example_hint: "This made-up shop has lost its payment settings. Search for “payments” to see who deleted them."
             | "这个虚构商店的支付设置不见了。搜索“payments”，看看是谁删除的。",

@@ -56,11 +56,14 @@ impl Item {
     fn render(self) -> Html {
         let Self { sign, name, about, key, is_open, onclick } = self;
         html! {
-            <button type="button" class="menu-item choice" data-closes="" aria-label={name} aria-description={about}
-                aria-pressed={is_open.map(|it| it.to_string())} {onclick}>
-                <i>{icon(sign)}</i><span><b>{name}</b><small>{about}</small></span>
+            <div class="menu-item choice" data-closes="" {onclick}>
+                <i>{icon(sign)}</i>
+                <span>
+                    <button type="button" aria-description={about} aria-pressed={is_open.map(|it| it.to_string())}>{name}</button>
+                    <small aria-hidden="true">{about}</small>
+                </span>
                 if let Some(key) = key { <kbd aria-hidden="true">{key}</kbd> }
-            </button>
+            </div>
         }
     }
 }

@@ -89,6 +89,8 @@ async fn every_state(fixture: &Fixture, size: (u32, u32), dark: bool) -> Result<
     page.click("button", "Flow").await?;
     found.look(&page, "with the flow and Why").await?;
     page.click("button", "Stage").await?;
+    // On a phone, *This step* has scrolled the run's name under the header.
+    page.script("scrollTo(0, 0)", vec![]).await?;
     let dialogs = [
         (starts_with("Choose a scenario"), "Examples"),
         (containing(": details"), "Is it still correct?"),

@@ -272,7 +272,7 @@ async fn climb(
         }
     }
     page.script("location.hash = '#course/puzzles'", vec![]).await?;
-    page.find("heading", starts_with("Puzzles")).await?;
+    page.find("heading", "All puzzles").await?;
     let solved = page.text_of("return String(document.querySelectorAll('.place-mark.is-done').length)").await?;
     ensure!(solved == (FIRST_IN_FLOW..=PUZZLE_COUNT).count().to_string(), "the list has {solved} solved puzzles");
     Ok(())
