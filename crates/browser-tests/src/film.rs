@@ -28,6 +28,8 @@ struct Film(Vec<(Vec<u8>, u16)>);
 
 /// Expects the front page, and writes an animated PNG.
 pub async fn record(page: &Page, file: &str) -> Result<()> {
+    let motion = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "no-preference" }] });
+    page.browser.devtools("Emulation.setEmulatedMedia", motion).await?;
     let mut film = Film::default();
     let (x, y) = front_arrow(page, 0).await?;
     for left in (0..=GLIDE_FRAMES).rev() {
