@@ -134,7 +134,7 @@ fn what_you_did(run: &Session, history: RunHistory<'_>, own: &[RunCommand<'_>], 
     writer.plainly(&text)
 }
 
-/// Says in the past tense what somebody did with a command, as in "dropped n1’s accept to n2".
+/// Describes a command in the past tense, as in "dropped n1’s accept to n2".
 pub fn deed(command: &Command, writer: ChainWriter) -> String {
     let (words, greeting) = (EditSteps::of(writer.lang), GreetingWords::of(writer.lang));
     let about = |template, node: NodeId| fill(template, &[("node", &node)]);

@@ -25,7 +25,7 @@ impl ShortPath {
 /// Ends the address of a puzzle that a lesson has led to. Next then leads back into the course.
 const AFTER_LESSON: &str = "lesson";
 
-/// Ends the address of a puzzle that somebody has sent. The page then says what this is.
+/// The suffix of a shared puzzle's address. The page then introduces the puzzle to a newcomer.
 const SENT: &str = "sent";
 
 /// A screen, and the path that leads on from it.

@@ -98,7 +98,8 @@ impl Case {
     }
 
     fn say(&self, text: &str, value: &str) -> String {
-        let (count, majority) = (self.before.servers().len(), self.before.majority());
+        let count = self.before.servers().len();
+        let majority = self.before.majority();
         let text = fill(text, &[("count", &count), ("majority", &majority), ("fewer", &(majority - 1))]);
         fill(&text, &[("node", &self.proposer()), ("ballot", &self.ballot), ("value", &value)])
     }

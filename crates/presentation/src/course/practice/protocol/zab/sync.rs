@@ -61,7 +61,8 @@ impl Case {
         let leader = before.begin_epoch(dice)?;
         before.commit_writes(leader, dice.below(3))?;
         let follower = before.restart_one()?;
-        let (theirs, own) = (before.history(leader), before.history(follower));
+        let theirs = before.history(leader);
+        let own = before.history(follower);
         let before_log = before.walk.disk(leader).first() as usize;
         let is_legible = (before_log + 1..=MAX_WRITES).contains(&theirs.len()) && theirs.len() > 1;
         is_legible.then_some(Self { before, leader, follower, theirs, own, before_log })
