@@ -35,7 +35,7 @@ fn check_cards(count: u64, rules: &[&str], oracle: Oracle, kinds: usize) {
     }
     println!("{answers:?}, {} different cards, {shapes:?}", different.len());
     assert_eq!(answers.len(), kinds, "{answers:?}");
-    assert!(3 * different.len() as u64 > count, "only {} different cards", different.len());
+    assert!(2 * different.len() as u64 > count, "only {} different cards", different.len());
     assert!(shapes.values().all(|same| 2 * same < count), "{rules:?}: {shapes:?}");
 }
 
