@@ -58,7 +58,7 @@ fn every_colour_of_a_poster_has_a_dark_twin() {
 
 #[test]
 fn a_poster_shows_its_caption_and_the_terms_at_every_size() {
-    let svg = poster_of(ELECTION, &[("moment", "caption:stored"), ("pin", "")]);
+    let svg = poster_of(ELECTION, &[("moment", "caption:stored"), ("height", "50vh")]);
     assert_eq!([texts(&svg, "mark"), texts(&svg, "p")], [["2"], ["It is <b> & stored."]]);
     let document = Document::parse(&svg).expect("XML");
     let layouts = document.descendants().filter(|node| node.has_attribute("viewBox"));
@@ -178,6 +178,17 @@ fn the_pictures_of_a_puzzle_show_its_whole_flow() {
     let poster = poster_of(puzzle, &[]);
     assert_eq!(texts(&poster, "p"), ["Let green win."]);
     assert!([poster, printout_of(puzzle, "")].iter().all(|picture| picture.contains("is chosen")));
+}
+
+#[test]
+fn the_pictures_of_a_puzzle_begin_with_its_goal_however_late_it_asks() {
+    let puzzle = "paxos 1\nprotocol raft\nlatency 20\ntimeout 4000\nfire n1 election\n\
+        at 200 ask \"Lose x=1.\" drops 2\npropose c1 \"x=1\"\nat 450 expect nothing chosen";
+    let poster = poster_of(puzzle, &[("show", "flow")]);
+    assert_eq!(texts(&poster, "p"), ["Lose x=1."]);
+    let has_election = |picture: &String| picture.contains("candidate");
+    assert!(![poster, printout_of(puzzle, "")].iter().any(has_election));
+    assert!(has_election(&poster_of(&puzzle.replace("at 200 ask", "ask"), &[])));
 }
 
 #[test]

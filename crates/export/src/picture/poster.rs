@@ -12,7 +12,7 @@ use super::slide::without_hidden;
 use super::spacetime::draw_layers;
 use super::stage::StagePicture;
 use super::svg::{Svg, escape};
-use super::view::{board, draw_view, opening_chain, view_of};
+use super::view::{board, draw_view, leave_out_set_up, opening_chain, view_of};
 use crate::ExportOptions;
 use crate::departures::{departures, with_departures};
 use paxos_engine::sim::Moment;
@@ -26,6 +26,7 @@ use paxos_presentation::drawing::stage::scope::{StageScope, values_only};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::frame::{introduction, longest_text};
 use paxos_presentation::i18n::naming::protocol_title;
+use paxos_presentation::i18n::puzzles;
 use paxos_presentation::i18n::shell::{bilingual, words};
 use paxos_session::scenario::{Inline, inlines, plain_text};
 use paxos_session::views::figure::{host_moment, named_caption};
@@ -40,6 +41,12 @@ const CHAIN_HEIGHTS: [f64; 3] = [HEIGHTS[0], HEIGHTS[1], 380.0];
 const ROOMY_STRIP_WIDTH: f64 = 690.0;
 /// The row in which a frame says where two runs diverge. A small frame has none.
 const DIFFERENCE_HEIGHT: f64 = 34.0;
+const ALL_HEIGHTS: [f64; 5] = [HEIGHTS[0], HEIGHTS[1], HEIGHTS[2], HEIGHTS[3], UPRIGHT_HEIGHT];
+/// The heights in a figure of the default size: below a long caption, and below any other.
+const USUAL_HEIGHTS: &[f64] = &[HEIGHTS[1], HEIGHTS[2]];
+/// The room that a figure's title and a short caption take, and that of its controls.
+const WORDS_HEIGHT: f64 = 84.0;
+const CONTROLS_HEIGHT: f64 = 56.0;
 /// The row of the switch above a flow without a wide gutter, as in `flow.css`.
 const SWITCH_HEIGHT: f64 = 30.0;
 
@@ -59,16 +66,33 @@ pub struct PosterOptions<'a> {
 impl<'a> PosterOptions<'a> {
     /// Reads the attributes of `<paxos-playground>`.
     pub fn new(lang: Lang, attribute: impl Fn(&str) -> Option<&'a str>) -> Self {
-        let has_own_height = attribute("pin").or(attribute("height")).or(attribute("controls")).is_some();
         Self {
             lang,
             moment: attribute("moment").unwrap_or_default(),
             end: attribute("end").unwrap_or_default(),
             show: attribute("show").unwrap_or_default(),
             is_read_only: attribute("readonly").is_some(),
-            heights: if has_own_height { &HEIGHTS } else { &HEIGHTS[1..3] },
+            heights: possible_heights(&attribute),
             scope: StageScope::Everything,
         }
+    }
+}
+
+/// Returns the heights of the layouts that a figure with these attributes may show.
+fn possible_heights<'a>(attribute: impl Fn(&str) -> Option<&'a str>) -> &'static [f64] {
+    let pixels = attribute("height").map(|height| height.trim().trim_end_matches("px").parse::<u32>());
+    let fitting = |pixels: u32| {
+        let framing = if attribute("controls") == Some("none") { WORDS_HEIGHT } else { WORDS_HEIGHT + CONTROLS_HEIGHT };
+        ALL_HEIGHTS.iter().filter(|height| **height <= f64::from(pixels) - framing).count().max(1)
+    };
+    match (pixels, attribute("pin").is_some()) {
+        (None, false) => USUAL_HEIGHTS,
+        (Some(Err(_)), _) => &ALL_HEIGHTS,
+        // A pinned figure shrinks with the window.
+        (None, true) => &ALL_HEIGHTS[..3],
+        (Some(Ok(pixels)), true) => &ALL_HEIGHTS[..fitting(pixels)],
+        // The lower of the two is for a long caption.
+        (Some(Ok(pixels)), false) => &ALL_HEIGHTS[fitting(pixels).saturating_sub(2)..fitting(pixels)],
     }
 }
 
@@ -98,11 +122,12 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     let (run, lang) = (at_first_picture(session, options.moment), options.lang);
     let (scenario, view) = (session.scenario(), run.view());
     let (title, protocol) = (bilingual(lang, &scenario.title), protocol_title(lang, view.protocol));
+    let goal = scenario.is_puzzle().then(|| puzzles::goal(lang, scenario));
     let told = view.caption.as_ref().map(|it| words(lang, &it.words)).or(bilingual(lang, &scenario.about));
-    let of_caption = Explanation::of_caption(&run, &view, lang);
-    let opening =
-        opening_chain(session, [options.show, options.moment, options.end], lang).filter(|_| of_caption.is_none());
-    let told = opening.as_ref().map(|it| it.question.as_str()).or(told);
+    let of_caption = Explanation::of_caption(&run, &view, lang).filter(|_| goal.is_none());
+    let opening = opening_chain(session, [options.show, options.moment, options.end], lang)
+        .filter(|_| of_caption.is_none() && goal.is_none());
+    let told = goal.or(opening.as_ref().map(|it| it.question.as_str())).or(told);
     let text = told.map_or_else(|| introduction(&view, lang), str::to_owned);
     let explanation = of_caption.as_ref().or(opening.as_ref());
     let shown = if explanation.is_some() { FrameView::Diagram } else { view_of(session, options.show) };
@@ -128,7 +153,7 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
     }
     svg.close("header");
     svg.open("section", &[("class", if scenario.caption_names().next().is_some() { "captions" } else { "" })]);
-    if let Some(number) = run.caption_number_in(&view).filter(|_| opening.is_none()) {
+    if let Some(number) = run.caption_number_in(&view).filter(|_| opening.is_none() && goal.is_none()) {
         svg.element("mark", &[], Some(&number.to_string()));
     }
     write_markup(&mut svg, "aside", &longest_text(scenario, lang).unwrap_or_default());
@@ -211,18 +236,14 @@ fn layouts(content: &Content<'_>, options: &PosterOptions<'_>) -> (String, Strin
     if let Some((chart, explanation)) = chart.as_mut().zip(content.explanation) {
         part::panels(|| chart.show_znodes_of(&explanation.chain));
     }
-    let heights = &match &chart {
-        Some(_) if content.explanation.is_some() => CHAIN_HEIGHTS.to_vec(),
-        Some(_) => [options.heights, &[UPRIGHT_HEIGHT]].concat(),
-        None if is_pair => PAIR_HEIGHTS.to_vec(),
-        None => options.heights.to_vec(),
-    };
+    let sizes = sizes(content, options);
+    let widths: Vec<f64> = sizes.iter().map(|(width, _)| *width).collect();
     let panel = Panel::new(run, content.view, options.lang);
     let mut rules = String::new();
-    for (column, &width) in WIDTHS.iter().enumerate() {
+    for (column, &(width, ref heights)) in sizes.iter().enumerate() {
         for (row, &height) in heights.iter().enumerate() {
             let (id, view_box) = (format!("v{column}{row}"), format!("0 0 {} {}", px(width), px(height)));
-            let (across, down) = (band("width", &WIDTHS, column), band("height", heights, row));
+            let (across, down) = (band("width", &widths, column), band("height", heights, row));
             rules += &format!("@container {across} and {down}{{#{id}{{display:block}}}}");
             // A table starts at the top.
             let alignment = if matches!(content.view, FrameView::Log | FrameView::Tree) { "xMinYMin" } else { "" };
@@ -249,6 +270,30 @@ fn layouts(content: &Content<'_>, options: &PosterOptions<'_>) -> (String, Strin
         rules += "div{border-top:1px solid var(--line);background:var(--panel)}";
     }
     (pen.svg.take(), rules)
+}
+
+/// Returns each width with the heights that the figure can have at that width.
+fn sizes(content: &Content<'_>, options: &PosterOptions<'_>) -> Vec<(f64, Vec<f64>)> {
+    let (narrow, wide, widest) = (WIDTHS[0], WIDTHS[2], WIDTHS[4]);
+    // A frame lays these out anew, so a few sizes do.
+    if content.run.scenario().is_puzzle() {
+        return vec![(narrow, vec![HEIGHTS[2], UPRIGHT_HEIGHT]), (wide, HEIGHTS[2..].to_vec())];
+    }
+    if content.explanation.is_some() {
+        let [low, usual, stacked] = CHAIN_HEIGHTS;
+        return vec![(narrow, vec![low, stacked]), (wide, vec![usual])];
+    }
+    if content.is_pair() {
+        return [narrow, wide, widest].map(|width| (width, PAIR_HEIGHTS.to_vec())).into();
+    }
+    let is_flow = content.view == FrameView::Diagram;
+    let heights = |width: f64| match options.heights {
+        // Only a narrow figure has captions that push its picture down, or grows for its flow.
+        [_, usual] if options.heights == USUAL_HEIGHTS && width >= wide => vec![*usual],
+        [_, usual] if options.heights == USUAL_HEIGHTS && is_flow => vec![*usual, UPRIGHT_HEIGHT],
+        heights => heights.iter().copied().filter(|height| is_flow || *height < UPRIGHT_HEIGHT).collect(),
+    };
+    WIDTHS.into_iter().map(|width| (width, heights(width))).collect()
 }
 
 /// Returns the condition under which a container gets this one of the sizes.
@@ -294,6 +339,7 @@ fn chart(run: &Session, options: &PosterOptions<'_>) -> Chart {
     charted.end_tick = if charted.events.end == count { end.tick } else { 0 };
     charted.hides_rest = horizon.is_some();
     charted.has_grips = is_editable(run, options);
+    leave_out_set_up(&mut charted, run);
     Chart::new(history, &charted)
 }
 
@@ -338,8 +384,11 @@ fn draw_flow(
     if chain.is_some() {
         clipped(pen, whole, &|pen| draw_layers(pen, &layout, &window, chain));
     } else {
-        clipped(pen, (offset, now), &|pen| draw_figure(pen, &layout.sheet(&window, Tense::Past, &[])));
-        clipped(pen, (now, window.end), &|pen| draw_figure(pen, &layout.sheet(&window, Tense::Future, &[])));
+        for (tense, part) in [(Tense::Past, offset..now), (Tense::Future, now..window.end)] {
+            if !part.is_empty() {
+                clipped(pen, (part.start, part.end), &|pen| draw_figure(pen, &layout.sheet(&part, tense, &[])));
+            }
+        }
         clipped(pen, whole, &|pen| draw_figure(pen, &layout.overlay(&window, view.position, &[])));
         clipped(pen, whole, &|pen| draw_figure(pen, &layout.dots(cursor)));
     }

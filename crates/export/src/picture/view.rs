@@ -54,6 +54,16 @@ pub(super) fn board(puzzle: &Session) -> Session {
     run
 }
 
+/// A puzzle's picture begins with its question, and shows the losses that its author has arranged like any other.
+pub(super) fn leave_out_set_up(options: &mut ChartOptions, run: &Session) {
+    if run.scenario().is_puzzle()
+        && let Some(puzzle) = part::puzzles(|| run.puzzle())
+    {
+        options.events.start = puzzle.start.clamp(options.events.start, options.events.end);
+        options.own_lines = Some(puzzle.own_lines.into());
+    }
+}
+
 fn draw_tables(pen: &mut Pen, session: &Session, shown: FrameView, rect: Rect) {
     rect.draw(pen, 0.0, pen.palette.panel, "");
     for (run, pane) in runs(session).zip(panes(pen, session, rect)) {
@@ -76,6 +86,7 @@ pub(super) fn draw_flow_so_far(pen: &mut Pen, run: &Session, position: usize, re
         let fitted = |count: usize| {
             let mut options = ChartOptions::new(&run.view_at(position), position - count..position, lang);
             (options.end_tick, options.hides_rest) = (end_tick, true);
+            leave_out_set_up(&mut options, run);
             let mut chart = Chart::new(run.history(), &options);
             if let Some(chain) = chain {
                 part::panels(|| chart.show_znodes_of(chain));

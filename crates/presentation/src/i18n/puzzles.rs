@@ -150,6 +150,12 @@ catalogue! {
     }
 }
 
+/// Returns the author's words for what the player must achieve.
+pub fn goal(lang: Lang, scenario: &Scenario) -> &str {
+    let ask = scenario.body.iter().find(|line| line.what.is_exercise());
+    ask.and_then(|line| bilingual(lang, line.what.shown_text()?)).unwrap_or_default()
+}
+
 /// Says how many edits of a kind are left.
 pub fn edits_left(lang: Lang, left: &EditBudget, kind: EditKind) -> String {
     let words = PuzzleLabels::of(lang);
