@@ -11,8 +11,8 @@ import { basename, join, resolve } from "node:path";
 const [site, folder, packages] = process.argv.slice(2);
 if (!packages) throw new Error("Usage: node npm/pack.js SITE FOLDER PACKAGES");
 
-/** The files in the site's `www/` that a frame can ask for, and the two scripts for those who host them. */
-const SCRIPTS = "blocks boot chaos-pool chaos-worker checker checking download embed frame loader printer printout rescue shell unpack unpacking";
+/** The files in the site's `www/` that a frame can ask for, and the scripts for those who host them. */
+const SCRIPTS = "blocks boot chaos-pool chaos-worker checker checking download embed frame loader printer printout rescue shell unpack unpacking wake";
 const SHEETS = "boot frame page panic practice rest style tools";
 
 const PLUGINS = ["remark", "markdown-it", "hexo", "eleventy"];

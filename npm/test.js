@@ -144,6 +144,10 @@ const cases = {
     const place = project("plugins", "plugins.js");
     for (const node of [process.execPath, OLDEST_NODE]) run(place, node, "main.js");
   },
+  "the plugins respect their hosts": () => {
+    const place = project("hosts", "hosts.js");
+    for (const node of [process.execPath, OLDEST_NODE]) run(place, node, "main.js");
+  },
   "a figure plays from a CDN that serves HTML as text": async () => {
     const place = project("cdn", "figure.js");
     const cdn = await served(join(place, "node_modules"), () => {}, { ...TYPES, ".html": "text/plain" });

@@ -19,7 +19,7 @@ fn problems(name: &str, text: &str) -> Vec<String> {
 #[test]
 fn broken_references_in_markdown_fail_and_ordinary_anchors_pass() {
     let text = format!(
-        "[a](#failover:2) [b](#failover:takeover) [c](#fn:1) [d](#top) [e](#step:1) `[f](#failover:9)` <b id=\"step:1\">\n\
+        "[a](#failover:2) [b](#failover:takeover) [c](#fn:1) [d](#thm:main) [e](#step:1) `[f](#failover:9)` <b id=\"step:1\">\n\
         [g](#failover:3)\n[h](#failovr:1)\n[i](other.html#far:1) [j](other.md#far:x)\n\n!!! note\n\n    [k][late]\n\n\
         [late]: #failover:late\n\n```paxos\n# embed: id=failover end=caption:9\n{STORY}```\n\
         ```paxos\n# embed: id=failover\n{STORY}```\n"

@@ -12,10 +12,14 @@ import { lineFinder } from "./source.js";
 /** @typedef {{ href: string, line: number }} Link */
 /** @typedef {import("../core.js").Description & { block: Block, attributes: Record<string, string> }} Figure */
 /** @typedef {import("../types/remark.d.ts").Options} Options */
-/** Errors and warnings, each with its line. @typedef {Record<"errors" | "warnings", [number, string][]>} Findings */
+/** Each finding has its line. `strict` makes warnings errors, but not notes. @typedef {Record<"errors" | "warnings" | "notes", [number, string][]>} Findings */
 
 /** Tools generate anchors such as `#fn:1` for footnotes, figures, tables, sections and citations. */
 const GENERATED_ANCHORS = "fn fnref footnote note fig eq tbl tab lst sec ch chap ref cite bib".split(" ");
+
+/** A post is played when it is checked, and again for each page and feed that shows it. @type {Map<string, import("../core.js").Description>} */
+const recent = new Map();
+const MAX_RECENT_FIGURES = 200;
 
 /** Site generators keep a translation in a folder or a file such as `zh-CN/` or `index.zh.md`. @param {string} file @param {Options} options */
 export const languageOf = (file, options) => options.lang ?? (/[\\/.]zh([-_][a-z]+)?[\\/.]/i.test(file) ? "zh" : "en");
@@ -34,21 +38,22 @@ export function fenceAttributes(words) {
  */
 export function play({ file, source, language, blocks, links, isExcerpt, strict }) {
   /** @type {Findings} */
-  const found = { errors: [], warnings: [] };
+  const found = { errors: [], warnings: [], notes: [] };
   if (strict) found.warnings = found.errors;
   const figures = blocks.flatMap((block) => playBlock(block, language, found) ?? []);
   const lineOf = lineFinder(file, source);
   const named = byId(figures, found, lineOf);
-  const anchors = new Set([...source.matchAll(/(?:\b(?:id|name)\s*=\s*["']?|\{:? ?#)([\w-]+)/g)].map(([, name]) => name));
+  const anchors = new Set([...source.matchAll(/(?:\b(?:id|name)\s*=\s*["']?|\{:? ?#)([\w:-]+)/g)].map(([, name]) => name));
   for (const { href, line } of links) {
     const [, id, caption] = /^#(.+):([^:]+)$/.exec(href.replace(/%3a/gi, ":")) ?? [];
+    if (!id || anchors.has(`${id}:${caption}`)) continue;
     const reasons = named.get(id)?.map((figure) => missingCaption(figure, caption));
-    const why = reasons ? reasons.every(Boolean) && reasons[0] : id && blocks.length > 0 && !isExcerpt && missingFigure(id, anchors);
-    if (why) found.errors.push([line, `the link “${href}” is broken: ${why}`]);
+    if (reasons?.every(Boolean)) found.errors.push([line, `the link “${href}” is broken: ${reasons[0]}`]);
+    if (!reasons && !isExcerpt) checkStrayLink({ href, line, id, caption }, figures, found);
   }
   const listed = (/** @type {[number, string][]} */ all) => all.sort(([one], [other]) => one - other).map(([line, text]) => `${file}:${lineOf(line)}: ${text}`).join("\n");
   if (found.errors.length > 0) throw new Error(listed(found.errors));
-  if (found.warnings.length > 0) console.warn(listed(found.warnings));
+  if (found.warnings.length + found.notes.length > 0) console.warn(listed([...found.warnings, ...found.notes]));
   return figures;
 }
 
@@ -66,10 +71,28 @@ function byId(figures, found, lineOf) {
   return named;
 }
 
+/** @param {Block} block */
+function attributesOfBlock({ text, attributes }) {
+  return { ...Object.fromEntries([...optionsIn(text)].filter(([name]) => OPTIONS.includes(name))), ...attributes };
+}
+
+/** Plays a block, and reports nothing. @param {Block} block @param {string} language @returns {Figure} @throws {Error} if it does not parse. */
+export function drawn(block, language) {
+  const attributes = attributesOfBlock(block);
+  const given = Object.entries({ lang: language, ...attributes }).filter(([name]) => OPTIONS.includes(name));
+  const options = given.map((pair) => pair.join(" ")).join("\n");
+  const key = `${options}\n\n${block.text}`;
+  started();
+  const description = recent.get(key) ?? describeFigure(block.text, options);
+  recent.set(key, description);
+  if (recent.size > MAX_RECENT_FIGURES) recent.delete(recent.keys().next().value ?? "");
+  return { ...description, block, attributes };
+}
+
 /** @param {Block} block @param {string} language @param {Findings} found @returns {Figure | undefined} */
 function playBlock(block, language, found) {
   const options = optionsIn(block.text);
-  const attributes = { ...Object.fromEntries([...options].filter(([name]) => OPTIONS.includes(name))), ...block.attributes };
+  const attributes = attributesOfBlock(block);
   const report = (/** @type {number} */ line, /** @type {string} */ text) => found.errors.push([block.line + line - 1, text]);
   const comment = Math.max(1, block.text.split(/\r\n?|\n/).findIndex((line) => /#\s*embed:/.test(line)) + 1);
   const warn = (/** @type {string} */ text) => found.warnings.push([block.line + comment - 1, text]);
@@ -77,9 +100,7 @@ function playBlock(block, language, found) {
   const { height = "auto" } = attributes;
   if (height !== "auto" && !lengthOf(height)) warn(`height="${height}" is ignored. Expected ${HEIGHTS}.`);
   try {
-    started();
-    const given = Object.entries({ lang: language, ...attributes }).filter(([name]) => OPTIONS.includes(name));
-    const figure = { ...describeFigure(block.text, given.map((pair) => pair.join(" ")).join("\n")), block, attributes };
+    const figure = drawn(block, language);
     for (const [line, text] of figure.problems) report(line, text);
     for (const text of figure.warnings) warn(text);
     for (const name of ["moment", "end"]) {
@@ -94,9 +115,25 @@ function playBlock(block, language, found) {
   }
 }
 
-/** The link may also lead to an element that the author wrote, or to another kind of anchor. @param {string} id @param {Set<string>} anchors */
-function missingFigure(id, anchors) {
-  return /^[\w-]+$/.test(id) && !GENERATED_ANCHORS.includes(id) && !anchors.has(id) ? `no figure has the id “${id}”.` : "";
+/**
+ * Checks a link whose id no figure has. It is somebody else's, such as `#thm:main`, unless it names one of our captions.
+ * src/bin/paxos-playground/tutorial.rs has the same rule.
+ * @param {Link & { id: string, caption: string }} link @param {Figure[]} figures @param {Findings} found
+ */
+function checkStrayLink({ href, line, id, caption }, figures, found) {
+  const ids = figures.filter((figure) => !missingCaption(figure, caption)).map(({ attributes }) => attributes.id);
+  const isNamed = !/^\d+$/.test(caption);
+  if (GENERATED_ANCHORS.includes(id) || ids.length === 0) return;
+  if (ids.some((own) => (own ? isTypo(id, own) : isNamed))) found.errors.push([line, `the link “${href}” is broken: no figure has the id “${id}”.`]);
+  else if (isNamed) found.notes.push([line, `the link “${href}” is left alone, because no figure has the id “${id}”.`]);
+}
+
+/** Whether two words differ at most in case, and by one letter or one swap. @param {string[]} words */
+function isTypo(...words) {
+  const [one, other] = words.map((word) => [...word.toLowerCase()]);
+  while (one.length > 0 && one[0] === other[0]) [one, other].forEach((letters) => letters.shift());
+  while (one.length > 0 && one.at(-1) === other.at(-1)) [one, other].forEach((letters) => letters.pop());
+  return Math.max(one.length, other.length) <= 1 || (one.length === 2 && one[1] + one[0] === other.join(""));
 }
 
 /** @param {Figure} figure @param {string} caption a name or a number */

@@ -1,57 +1,103 @@
 // @ts-check
 // The entry point `paxos-playground/hexo`. hexo.d.ts documents it.
+//
+// Hexo highlights code blocks before any Markdown renderer sees them. So this plugin first replaces whatever may be a
+// figure with a marker. Only the markers that the renderer turns into elements are figures; one in a comment is none.
+import { text as textOfStream } from "node:stream/consumers";
+import { parseFragment } from "parse5";
 import { isFigure } from "../../www/embed/content.js";
 import { optionsIn } from "../../www/embed/options.js";
+import { FEED_NAME, withStills } from "./feed.js";
 import { fenceAttributes, languageOf, play } from "./figure.js";
 import { FOLDER, hostedFiles, withScript } from "./hosted.js";
-import { markupOf, toHtml } from "./markup.js";
+import { attributesOf, descendants } from "./html.js";
+import { emptyElement, withPosters } from "./late.js";
+import { escaped } from "./markup.js";
+import { Pictures } from "./pictures.js";
 
-/** @typedef {{ content: string, full_source?: string, lang?: string }} Post */
+/** @typedef {{ content: string, full_source?: string, lang?: string, layout?: string | false }} Post */
+/** @typedef {import("./figure.js").Block & { markdown: string }} Candidate */
 
-/** The groups are the indentation, the fence, the words after it, and the text. */
-const FENCE = /^([ \t]*)(`{3,}|~{3,})(.*)\n([^]*?)^[ \t]*\2[`~]*[ \t]*$/gm;
-/** Hexo highlights blocks at priority 10, before any Markdown renderer sees them. It cuts excerpts at 10 too. */
+/** The groups are the signs of quotes and lists with the indentation, the fence, the words after it, and the text. */
+const FENCE = /^((?:[ \t]*(?:>|[-*+](?=[ \t])|\d+[.)](?=[ \t])))*[ \t]*)(`{3,}(?!.*`)|~{3,})(.*)\n([^]*?)^[ \t>]*\2[`~]*[ \t]*$/gm;
+const MARKER = /<div data-paxos-figure="(\d+)"><\/div>/g;
+/** Hexo highlights blocks and cuts excerpts at priority 10, and so do most minifiers. */
 const EARLY = 1;
 
 /** @param {any} hexo @param {import("./figure.js").Options} [options] */
 export default function hexoPaxos(hexo, options = {}) {
-  /** The markup of each post's figures, while Hexo renders its Markdown. @type {WeakMap<Post, string[]>} */
+  /** What has been taken out of each post, while Hexo renders its Markdown. @type {WeakMap<Post, { source: string, candidates: Candidate[] }>} */
   const waiting = new WeakMap();
   const { filter, generator } = hexo.extend;
   const takeOut = (/** @type {Post} */ post) => {
-    const lang = String(post.lang ?? hexo.config.language).startsWith("zh") ? "zh" : undefined;
-    waiting.set(post, takeFigures(post, { lang, ...options }));
+    const source = post.content.replaceAll("\r\n", "\n");
+    const { content, candidates } = withMarkers(source);
+    if (candidates.length === 0) return;
+    post.content = content;
+    waiting.set(post, { source, candidates });
   };
   const putBack = (/** @type {Post} */ post) => {
-    post.content = post.content.replace(/<div data-paxos-figure="(\d+)"><\/div>/g, (whole, index) => waiting.get(post)?.[index] ?? whole);
+    const lang = String(post.lang ?? hexo.config.language).startsWith("zh") ? "zh" : undefined;
+    const taken = waiting.get(post);
+    if (taken) post.content = withFigures(post, taken, { lang, ...options });
   };
   filter.register("before_post_render", takeOut, EARLY);
   filter.register("after_post_render", putBack, EARLY);
-  filter.register("after_render:html", (/** @type {string} */ html) => (/<\/head>/i.test(html) ? withScript(html, hexo.config.root) : html));
+  filter.register("after_render:html", (/** @type {string} */ html) => (/<\/head>/i.test(html) ? withScript(withPosters(html), hexo.config.root) : withPosters(html)), EARLY);
+  filter.register("after_generate", () => finishFeeds(hexo.route), EARLY);
   generator.register(FOLDER, async () => (await hostedFiles()).map(([path, data]) => ({ path: `${FOLDER}/${path}`, data })));
 }
 
 export { hexoPaxos as "module.exports" };
 
-/** Replaces each scenario with an empty element, and returns their markup. @param {Post} post @param {import("./figure.js").Options} options */
-function takeFigures(post, options) {
-  const [file, source] = [post.full_source ?? "Markdown", post.content.replaceAll("\r\n", "\n")];
-  /** @type {import("./figure.js").Block[]} */
-  const blocks = [];
+/** @param {string} source */
+function withMarkers(source) {
+  /** @type {Candidate[]} */
+  const candidates = [];
   const lineAt = lineCounter(source);
-  const content = source.replace(FENCE, (whole, indent, _, words, text, offset) => {
-    if (!isFigure(text, /^paxos(?![\w-])/.test(words.trim()))) return whole;
-    // The default theme does not say which language its pages have.
-    const attributes = { ...(options.lang && !optionsIn(text).has("lang") && { lang: options.lang }), ...fenceAttributes(words) };
-    blocks.push({ text: text.replace(new RegExp(`^${indent}`, "gm"), ""), line: lineAt(offset) + 1, attributes });
-    return `\n${indent}<div data-paxos-figure="${blocks.length - 1}"></div>\n`;
+  const content = source.replace(FENCE, (markdown, lead, _, words, lines, offset) => {
+    // The further lines of a list's item have spaces in place of its sign.
+    const margin = lead.replace(/[^>\s]/g, " ");
+    const text = lines.replace(new RegExp(`^${margin.replace(/\s/g, "[ \\t]?")}`, "gm"), "");
+    // Without the comment's end, the rest of the post would disappear.
+    if (!isFigure(text, /^paxos(?![\w-])/.test(words.trim())) || /^[ \t]*-->/m.test(text)) return markdown;
+    candidates.push({ text, line: lineAt(offset) + 1, attributes: fenceAttributes(words), markdown });
+    return `${lead}<div data-paxos-figure="${candidates.length - 1}"></div>\n${margin}`;
   });
-  if (blocks.length === 0) return [];
-  const prose = source.replace(FENCE, (block) => block.replace(/./g, " ")).split("\n");
-  const links = prose.flatMap((text, index) => [...text.replace(/`[^`]*`/g, "").matchAll(/\]\((#[^\s)]+)/g)].map(([, href]) => ({ href, line: index + 1 })));
-  const figures = play({ file, source, language: languageOf(file, options), blocks, links, strict: options.strict });
-  post.content = content;
-  return figures.map((figure, index) => toHtml(markupOf(figure, index === 0)));
+  return { content, candidates };
+}
+
+/**
+ * Returns a rendered post with its figures, after checking them and the links to them.
+ * @param {Post} post @param {{ source: string, candidates: Candidate[] }} taken @param {import("./figure.js").Options} options
+ */
+function withFigures({ content, full_source: file = "Markdown", layout }, { source, candidates }, options) {
+  const elements = descendants(parseFragment(content)).map(attributesOf);
+  const shown = elements.flatMap((attributes) => candidates[Number(attributes["data-paxos-figure"])] ?? []);
+  // The default theme does not say which language its pages have.
+  const blocks = shown.map((it) => (options.lang && !optionsIn(it.text).has("lang") ? { ...it, attributes: { lang: options.lang, ...it.attributes } } : it));
+  const lines = source.split("\n");
+  const lineOf = (/** @type {string} */ href) => lines.findIndex((line) => line.includes(href.replace(/%3a/gi, ":"))) + 1;
+  const links = elements.filter(({ href }) => href?.startsWith("#")).map(({ href }) => ({ href, line: lineOf(href) || 1 }));
+  const language = languageOf(file, options);
+  const figures = play({ file, source, language, blocks, links, strict: options.strict });
+  const html = content.replace(MARKER, (_, number) => {
+    const figure = figures[shown.indexOf(candidates[number])];
+    return figure ? emptyElement(figure, language) : escaped(candidates[number].markdown).replaceAll("&#10;", "\n");
+  });
+  // No filter sees such a page again.
+  return ["false", "off"].includes(String(layout)) ? withPosters(html) : html;
+}
+
+/** @param {any} route Hexo's list of the site's files */
+async function finishFeeds(route) {
+  const pictures = new Pictures();
+  for (const path of route.list().filter((/** @type {string} */ name) => FEED_NAME.test(name))) {
+    const text = await textOfStream(route.get(path));
+    const changed = withStills(text, { path, pictures });
+    if (changed !== text) route.set(path, changed);
+  }
+  for (const [path, content] of pictures) route.set(path, content);
 }
 
 /** Returns a function from rising offsets to their lines. @param {string} text */

@@ -6,6 +6,8 @@ import { FILES } from "../figure/files.js";
 
 /** The folder in which the plugins put these files, and the script among them that a page needs. */
 export const [FOLDER, SCRIPT] = ["paxos-playground", "www/blocks.js"];
+/** Matches what `withScript` adds. */
+export const SCRIPT_TAG = /<script[^>]+paxos-playground\/www\/(blocks|wake)\.js"[^>]*><\/script>/g;
 
 /** @returns {Promise<[path: string, content: Buffer][]>} */
 export async function hostedFiles() {
@@ -26,9 +28,14 @@ export async function writeHostedFiles(folder) {
   }
 }
 
-/** Adds the script to a page that has a figure. @param {string} html @param {string} root the site's address, with its final slash */
+/**
+ * Adds the script to a page that has a figure. Any other page gets a small one that waits for a figure, because a theme
+ * may swap one in without a reload.
+ * @param {string} html @param {string} root the site's address, with its final slash
+ */
 export function withScript(html, root) {
-  const script = `<script defer src="${root}${FOLDER}/${SCRIPT}"></script>`;
-  const at = html.includes("<paxos-playground") && !html.includes(script) ? html.search(/<\/head>|<paxos-playground/i) : -1;
+  const hasFigure = html.includes("<paxos-playground");
+  const script = `<script defer src="${root}${FOLDER}/${hasFigure ? SCRIPT : "www/wake.js"}"></script>`;
+  const at = html.includes(script) ? -1 : html.search(/<\/head>|<body[\s>]|<paxos-playground/i);
   return at < 0 ? html : html.slice(0, at) + script + html.slice(at);
 }

@@ -1,64 +1,18 @@
 // @ts-check
 // The entry point `paxos-playground/markdown-it`. markdown-it.d.ts documents it.
-import { existsSync, readFileSync } from "node:fs";
-import { decoded, isFigure } from "../../www/embed/content.js";
-import { fenceAttributes, languageOf, play } from "./figure.js";
+import { replaceFences } from "./fences.js";
 import { markupOf, toHtml } from "./markup.js";
-
-/** The part of markdown-it that this plugin uses.
- * @typedef {{ type: string, info: string, content: string, src?: string[], map: number[] | null, children: Token[] | null, attrGet(name: string): string | null }} Token */
-/** @typedef {{ src: string, tokens: Token[], env?: { path?: string, id?: string, page?: { inputPath?: string }, includes?: string[] } }} State */
 
 /** Vue must neither compile the figure nor look for a component of its name. @param {string} html */
 const forVue = (html) => `<div @vue:mounted="() => import('paxos-playground/element')"><div v-pre>${html}</div></div>`;
 
-/**
- * @param {{ core: { ruler: { push(name: string, rule: (state: State) => void): void } } }} markdown
- * @param {import("./figure.js").Options & { vue?: boolean }} [options]
- */
+/** @param {any} markdown @param {import("./figure.js").Options & { vue?: boolean }} [options] */
 export default function markdownItPaxos(markdown, options = {}) {
-  // A block must be gone before a highlighter asks for its language.
-  markdown.core.ruler.push("paxos", ({ src, tokens, env }) => {
-    const fences = tokens.filter((token) => token.type === "fence" && isScenario(token));
-    if (fences.length === 0) return;
-    // VitePress, Slidev and Eleventy each name the file in their own way.
-    const file = (env?.path ?? env?.id ?? env?.page?.inputPath ?? "Markdown").replace(/__slidev_.*/, "");
-    const blocks = fences.map((token) => {
-      const id = token.attrGet("id");
-      // VitePress rebuilds the page when such a file changes.
-      if (token.src) env?.includes?.push(token.src[0]);
-      return { text: textOf(token), line: (token.map?.[0] ?? 0) + 2, attributes: id ? { id } : fenceAttributes(token.info) };
-    });
-    play({ file, source: src, language: languageOf(file, options), blocks, links: tokens.flatMap(linksIn), strict: options.strict }).forEach((figure, index) => {
-      const html = toHtml(markupOf(figure, index === 0));
-      Object.assign(fences[index], { type: "html_block", content: `${options.vue ? forVue(html) : html}\n` });
-    });
+  replaceFences(markdown, options, (figure, index) => {
+    const html = toHtml(markupOf(figure, { isFirst: index === 0 }));
+    return options.vue ? forVue(html) : html;
   });
 }
 
 // A host that loads its plugins with `require()` expects the function itself.
 export { markdownItPaxos as "module.exports" };
-
-/** The host itself reports a snippet whose file is missing. @param {Token} token */
-function isScenario(token) {
-  const text = textOf(token);
-  return !(token.src && text === "") && isFigure(text, /^paxos(?![\w-])/.test(token.info.trim()));
-}
-
-/** VitePress reads a snippet such as `<<< ./a.paxos#region` only when it renders the block. @param {Token} token */
-function textOf({ content, src: [file, region] = [] }) {
-  const text = file && existsSync(file) ? decoded(readFileSync(file)) : content;
-  if (!region) return text;
-  const lines = text.split(/\r?\n/);
-  const [start, end] = ["region", "endregion"].map((word) => lines.findIndex((line) => line.replace(/^[#/\s]+/, "").trim() === `${word} ${region}`));
-  return start >= 0 && end > start ? lines.slice(start + 1, end).join("\n") : "";
-}
-
-/** @param {Token} token */
-function linksIn({ children, map }) {
-  let line = (map?.[0] ?? 0) + 1;
-  return (children ?? []).flatMap((child) => {
-    if (["softbreak", "hardbreak"].includes(child.type)) line += 1;
-    return child.type === "link_open" ? [{ href: child.attrGet("href") ?? "", line }] : [];
-  });
-}

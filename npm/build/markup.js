@@ -3,26 +3,23 @@
 import { lengthOf } from "../../www/embed/options.js";
 import { readStrip } from "../../www/embed/printout.js";
 import UNPLAYED_STYLE from "../../www/embed/unplayed.css";
+import { dataAddress } from "./pictures.js";
 
 /**
  * A node of HTML in the form of hast, which remark uses.
  * @typedef {{ type: "text", value: string } | { type: "element", tagName: string, properties: Record<string, string>, children: Markup[] }} Markup
  */
 /** @typedef {import("./figure.js").Figure} Figure */
-/** Returns the address of a file with this content. @typedef {(content: string, ending: "svg" | "css") => string} Store */
+/** @typedef {import("./pictures.js").Store} Store */
 
 /** The element's default height, its border, and its row of controls. */
 const [HEIGHT, BORDER, CONTROLS] = [480, 2, 56];
+/** The note appears only if no script has come, so this is the only code that can tell the console. The README has its hash. */
+const TELL_CONSOLE = "console.error('Paxos Playground: '+this.textContent)";
 
 /** @param {string} tagName @param {Record<string, string>} properties @param {(Markup | string)[]} children @returns {Markup} */
 export function element(tagName, properties, ...children) {
   return { type: "element", tagName, properties, children: children.map((child) => (typeof child === "string" ? { type: "text", value: child } : child)) };
-}
-
-/** Unlike Base64, this still compresses well. @type {Store} */
-export function dataAddress(content, ending) {
-  const encoded = content.trim().replace(/[%#"<>&{}\s]|[^ -~]+/gu, (text) => (text === " " ? text : encodeURIComponent(text)));
-  return `data:${ending === "svg" ? "image/svg+xml" : "text/css"},${encoded}`;
 }
 
 /** Some hosts refuse an image without a size. @param {string} svg @param {Store} addressOf */
@@ -51,9 +48,14 @@ export function stillsOf({ strip, names, attributes: { id } }, addressOf) {
 
 /**
  * Returns the element. Before its script has run, the poster and the summary already have the element's height.
- * @param {Figure} figure @param {boolean} isFirst @param {Store} [addressOf]
+ *
+ * A host may copy a post into a feed, a description or an index. So our own words are attributes, which the style sheet
+ * shows, unless the markup goes into a finished page.
+ * @param {Figure} figure @param {{ isFirst: boolean, addressOf?: Store, isInPage?: boolean }} place
  */
-export function markupOf(figure, isFirst, addressOf = dataAddress) {
+export function markupOf(figure, { isFirst, addressOf = dataAddress, isInPage = false }) {
+  /** @type {(tagName: string, words: string, properties?: Record<string, string>) => Markup} */
+  const saying = (tagName, words, properties = {}) => (isInPage ? element(tagName, properties, words) : element(tagName, { ...properties, "data-words": words }));
   const { attributes, block, poster, alt, summary, unplayed, isPair } = figure;
   const height = `calc(${lengthOf(attributes.height) || `${HEIGHT}px`} - ${BORDER + CONTROLS}px)`;
   const style = `display:block;box-sizing:content-box;width:calc(100% - 2px);max-width:none;height:${height};margin:0;border:1px solid #8886;border-radius:8px 8px 0 0`;
@@ -61,13 +63,13 @@ export function markupOf(figure, isFirst, addressOf = dataAddress) {
   const details = element(
     "details",
     { style: `box-sizing:border-box;min-height:${CONTROLS}px;margin:0;padding:12px` },
-    element("summary", {}, summary),
+    saying("summary", summary),
     ...stillsOf(figure, addressOf),
   );
   const scenario = attributes.src ? undefined : { scenario: block.text };
   const own = { ...attributes, style: `display:block;margin-block:1em;${attributes.style ?? ""}`, ...scenario };
   const sheet = isFirst ? [element("link", { rel: "stylesheet", href: addressOf(UNPLAYED_STYLE, "css") })] : [];
-  const note = element("small", { style: "display:none" }, unplayed);
+  const note = saying("small", unplayed, { style: "display:none", ...(isInPage && { onanimationend: TELL_CONSOLE }) });
   return element("paxos-playground", own, ...sheet, element("img", isPair ? { ...picture, "data-pair": "" } : picture), details, note);
 }
 
@@ -77,8 +79,6 @@ export const escaped = (text) => text.replace(/[&<>"{}\n]/g, (sign) => `&#${sign
 /** @param {Markup} node @returns {string} */
 export function toHtml(node) {
   if (node.type === "text") return escaped(node.value);
-  // The note appears only if no script has come, so this is the only code that can tell the console. The README has its hash.
-  const handler = node.tagName === "small" ? { onanimationend: "console.error('Paxos Playground: '+this.textContent)" } : {};
-  const start = `<${node.tagName}${Object.entries({ ...node.properties, ...handler }).map(([name, value]) => ` ${name}="${escaped(value)}"`).join("")}>`;
+  const start = `<${node.tagName}${Object.entries(node.properties).map(([name, value]) => ` ${name}="${escaped(value)}"`).join("")}>`;
   return ["img", "br", "link"].includes(node.tagName) ? start : `${start}${node.children.map(toHtml).join("")}</${node.tagName}>`;
 }

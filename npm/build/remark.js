@@ -1,11 +1,13 @@
 // @ts-check
 // The entry point `paxos-playground/remark`. remark.d.ts documents it.
-import { isFigure } from "../../www/embed/content.js";
+import { captionNamesOf, isFigure } from "../../www/embed/content.js";
+import { optionsIn } from "../../www/embed/options.js";
 import { fenceAttributes, languageOf, play } from "./figure.js";
-import { markupOf } from "./markup.js";
+import { markupOf, toHtml } from "./markup.js";
+import { dataAddress } from "./pictures.js";
 
 /** The part of mdast that this plugin uses.
- * @typedef {{ type: string, lang?: string, meta?: string, value?: string, url?: string, data?: object, children?: Node[], position?: { start: { line: number } } }} Node */
+ * @typedef {{ type: string, lang?: string, meta?: string, value?: string, url?: string, depth?: number, isAnchor?: boolean, data?: object, children?: Node[], position?: { start: { line: number } } }} Node */
 
 const ENTRY = "paxos-playground/mdx";
 const COMPONENT = "PaxosPlaygroundScript";
@@ -24,24 +26,60 @@ function scriptNodes() {
 /** @param {Node} node @returns {Node[]} */
 const descendants = (node) => [node, ...(node.children ?? []).flatMap(descendants)];
 
-/** @this {{ attachers?: [unknown, any?][] } | void} @param {import("./figure.js").Options} [options] */
+/** @param {Node} tree */
+const codesIn = (tree) => descendants(tree).filter(({ type, value = "", lang }) => type === "code" && isFigure(value, lang === "paxos"));
+
+const attributesOf = (/** @type {Node} */ code) => fenceAttributes(` ${code.meta ?? ""}`);
+
+/**
+ * Rspress checks links before any plugin runs, and knows only the anchors of headings. So each caption has a heading
+ * from the end of parsing until this plugin runs. The table of contents ignores that depth.
+ * @param {Node} tree
+ */
+function addAnchors(tree) {
+  for (const code of codesIn(tree)) {
+    const scenario = code.value ?? "";
+    const id = attributesOf(code).id ?? optionsIn(scenario).get("id");
+    const captions = (captionNamesOf({ scenario }) ?? []).flatMap((name, index) => [index + 1, name].filter(Boolean));
+    for (const anchor of id ? [id, ...captions.map((caption) => `${id}:${caption}`)] : []) {
+      tree.children?.push({ type: "heading", depth: 6, isAnchor: true, children: [{ type: "text", value: `{#${anchor}}` }] });
+    }
+  }
+}
+
+/** mdsvex writes attributes without escaping them, and Svelte would compile the figure. @param {import("./markup.js").Markup} markup */
+const forSvelte = (markup) => ({ type: "html", value: `{@html ${JSON.stringify(toHtml(markup))}}{#await import("paxos-playground/element")}{/await}` });
+
+/** @param {import("./markup.js").Markup & { type: "element" }} markup */
+function forHast({ tagName, properties, children }) {
+  return { type: "paxosFigure", children: [], data: { hName: tagName, hProperties: properties, hChildren: children } };
+}
+
+/** @this {{ attachers?: [unknown, any?][], data?: () => Record<string, any> } | void} @param {import("./figure.js").Options} [options] */
 export default function remarkPaxos(options = {}) {
+  const { attachers = [] } = this ?? {};
   // MDX's `evaluate()` makes a function, which cannot import from a package.
-  const canImport = !(this && this.attachers?.some(([, settings]) => settings?.outputFormat === "function-body"));
-  return (/** @type {Node} */ tree, /** @type {{ path?: string, value?: unknown }} */ { path: file = "Markdown", value }) => {
-    const nodes = descendants(tree);
-    const codes = nodes.filter(({ type, value: text = "", lang }) => type === "code" && isFigure(text, lang === "paxos"));
+  const canImport = !attachers.some(([, settings]) => settings?.outputFormat === "function-body");
+  const data = (this && this.data?.()) || {};
+  if ("pageMeta" in data) (data.fromMarkdownExtensions ??= []).push({ transforms: [addAnchors] });
+  // Only mdsvex calls the file's path `filename`, and its text `contents`.
+  return (/** @type {Node} */ tree, /** @type {{ path?: string, value?: unknown, filename?: string, contents?: unknown }} */ given) => {
+    const [file, source] = [given.path ?? given.filename ?? "Markdown", String(given.value ?? given.contents)];
+    const isSvelte = "filename" in given;
+    const codes = codesIn(tree);
     if (codes.length === 0) return;
+    tree.children = tree.children?.filter(({ isAnchor }) => !isAnchor);
     const lineOf = (/** @type {Node} */ node, below = 0) => (node.position?.start.line ?? 1) + below;
-    const blocks = codes.map((node) => ({ text: node.value ?? "", line: lineOf(node, 1), attributes: fenceAttributes(` ${node.meta ?? ""}`) }));
-    const links = nodes.flatMap((node) => (node.url?.startsWith("#") ? [{ href: node.url, line: lineOf(node) }] : []));
-    play({ file, source: String(value), language: languageOf(file, options), blocks, links, strict: options.strict }).forEach((figure, index) => {
-      const markup = markupOf(figure, index === 0);
+    const blocks = codes.map((node) => ({ text: node.value ?? "", line: lineOf(node, 1), attributes: attributesOf(node) }));
+    const links = descendants(tree).flatMap((node) => (node.url?.startsWith("#") ? [{ href: node.url, line: lineOf(node) }] : []));
+    play({ file, source, language: languageOf(file, options), blocks, links, strict: options.strict }).forEach((figure, index) => {
+      // React writes an apostrophe with six letters.
+      const addressOf = isSvelte ? dataAddress : /** @type {typeof dataAddress} */ ((...picture) => dataAddress(...picture).replaceAll("'", "%27"));
+      const markup = markupOf(figure, { isFirst: index === 0, addressOf });
       if (markup.type !== "element") return;
-      const data = { hName: markup.tagName, hProperties: markup.properties, hChildren: markup.children };
-      Object.assign(codes[index], { type: "paxosFigure", children: [], data });
       delete codes[index].value;
+      Object.assign(codes[index], isSvelte ? forSvelte(markup) : forHast(markup));
     });
-    if (canImport) tree.children?.push(...scriptNodes());
+    if (canImport && !isSvelte) tree.children?.push(...scriptNodes());
   };
 }

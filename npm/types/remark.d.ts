@@ -9,6 +9,7 @@ export interface Options {
  * Replaces each scenario with a `<paxos-playground>`, its poster and its stills. Throws, with file and line, if a scenario
  * is invalid, an expectation is false, or a link names a missing caption.
  *
- * An MDX page imports `paxos-playground/element` by itself, unless `evaluate()` runs it. Other pages need that script.
+ * A page of mdsvex or MDX imports `paxos-playground/element` by itself, unless `evaluate()` runs it. Other pages need
+ * that script.
  */
 export default function remarkPaxos(options?: Options): (tree: any, file: any) => void;

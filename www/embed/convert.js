@@ -68,6 +68,8 @@ function scan() {
   for (const pre of document.querySelectorAll("pre")) {
     const mayBeFigure = (marked.has(pre) || pre.textContent?.includes("paxos 1")) && !pre.closest(EDITORS);
     if (!mayBeFigure || !isFigure(scenarioIn([pre]), marked.has(pre))) continue;
+    // A translator would rewrite the scenario.
+    pre.translate = false;
     const known = wrappers.get(pre);
     const block = known?.contains(pre) ? known : /** @type {HTMLElement} */ (wrapperOf(pre, DOM));
     wrappers.set(pre, block);

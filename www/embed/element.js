@@ -441,6 +441,8 @@ class PaxosPlayground extends (globalThis.HTMLElement ?? Object) {
     const page = this.ownerDocument;
     if (page.readyState === "loading") await new Promise((resolve) => page.addEventListener("DOMContentLoaded", resolve, { once: true }));
     const scenario = scenarioIn(this.#slot.assignedNodes({ flatten: true }));
+    // A translator would rewrite the scenario.
+    if (scenario.trim()) this.translate = false;
     return scenario.trim() ? { scenario } : null;
   }
 

@@ -21,6 +21,8 @@ a[data-paxos-caption]::after {
 
 // Routers report a click as a change of the address too, and a double click should play only once.
 const REPEAT_MILLISECONDS = 400;
+/** The start of a fragment that names a page. */
+const ROUTE = /^#[/!]/;
 
 /** @type {Set<Figure>} */
 const figures = new Set();
@@ -63,14 +65,23 @@ function nearest(namesakes, link) {
   return namesakes[0];
 }
 
-/** Returns the figure and the caption that a fragment names. @param {string} hash @param {Element} [link] */
-function targetOf(hash, link) {
-  let text = hash.slice(1);
+/** Docsify keeps the anchor behind its route. @param {string} hash */
+function anchorOf(hash) {
+  const text = /^#\/.*[?&]id=([^&]+)/.exec(hash)?.[1] ?? hash.slice(1);
   try {
-    text = decodeURIComponent(text);
+    return decodeURIComponent(text);
   } catch {
     // A stray percent sign is part of the id.
+    return text;
   }
+}
+
+/** Returns the figure and the caption that a fragment names. @param {string} hash @param {Element} [link] */
+function targetOf(hash, link) {
+  const text = anchorOf(hash);
+  const element = document.getElementById(text);
+  // The page has an anchor of its own with this name.
+  if (element && !element.closest("paxos-playground")) return undefined;
   /** @param {string} sign */
   const after = (sign) => {
     const named = [...figures].filter(({ id }) => id && text.startsWith(id + sign)).toSorted((one, other) => other.id.length - one.id.length);
@@ -80,7 +91,7 @@ function targetOf(hash, link) {
     return caption ? { figure: found, caption } : undefined;
   };
   // Tools that turn every fragment into a slug replace the colon.
-  const slug = document.getElementById(text) ? undefined : after("-");
+  const slug = element ? undefined : after("-");
   return after(":") ?? (slug?.figure.hasCaption(slug.caption) ? slug : undefined);
 }
 
@@ -91,7 +102,9 @@ function targetOfLink(link) {
   // mdBook's print.html holds all chapters, but its links still name their files.
   const isInBook = link.origin === location.origin && location.pathname.endsWith("/print.html");
   const isHere = link.getAttribute("href")?.startsWith("#") || page(link) === page(location) || isInBook;
-  return isHere ? targetOf(link.hash, link) : undefined;
+  const route = (/** @type {Location | HTMLAnchorElement} */ { hash }) => hash.split("?")[0];
+  const isOtherRoute = ROUTE.test(link.hash) && route(link) !== route(location);
+  return isHere && !isOtherRoute ? targetOf(link.hash, link) : undefined;
 }
 
 function update() {
@@ -122,6 +135,13 @@ function follow(hash, link) {
   else target.figure.open(target.caption, true);
 }
 
+/** Whether the address may name a caption. A router needs the fragment to find this page again. */
+function isFragmentFree() {
+  const { hash } = location;
+  if (!hash) return ![...document.links].some((link) => ROUTE.test(link.getAttribute("href") ?? ""));
+  return !ROUTE.test(hash) && Boolean(document.getElementById(anchorOf(hash)) ?? targetOf(hash));
+}
+
 /** @param {MouseEvent} event */
 function clicked(event) {
   const link = event.composedPath().find((it) => it instanceof HTMLAnchorElement);
@@ -131,6 +151,7 @@ function clicked(event) {
   event.preventDefault();
   event.stopPropagation();
   follow(link.hash, link);
+  if (!isFragmentFree()) return;
   try {
     // The address can then be shared, and Back still leaves the page.
     history.replaceState(history.state, "", location.href.split("#")[0] + link.hash);

@@ -80,10 +80,20 @@ export function themeOf(playground) {
   if (asked) return asked;
   // A converted code block (convert.js) may have its own colours, so look at its parent.
   const around = /** @type {Partial<ShadowRoot>} */ (playground.getRootNode()).host?.parentElement;
-  const color = getComputedStyle(around ?? playground).color;
-  const [red, green, blue] = (color.match(/[\d.]+/g) ?? []).map(Number);
-  if (color.startsWith("rgb")) return red + green + blue > 382 ? "dark" : "light";
-  return color.startsWith("ok") ? (red > 0.6 ? "dark" : "light") : "auto";
+  const lightness = lightnessOf(getComputedStyle(around ?? playground).color);
+  if (Number.isNaN(lightness)) return "auto";
+  return lightness > 0.5 ? "dark" : "light";
+}
+
+/** Returns about 0 for black, 0.5 for a middle grey and 1 for white. A computed colour keeps the space in which it was written. @param {string} color */
+function lightnessOf(color) {
+  const [name, ...words] = color.replaceAll("none", "0").split(/[\s(,/)]+/);
+  const [first, second, third] = words.slice(name === "color" ? 1 : 0).map(Number);
+  const mean = (first + second + third) / 3;
+  if (/^rgba?$/.test(name)) return mean / 255;
+  if (/^(lab|lch)$/.test(name)) return first / 100;
+  if (/^ok(lab|lch)$/.test(name)) return first - 0.1;
+  return /linear|xyz/.test(words[0]) ? Math.sqrt(mean) : mean;
 }
 
 /** Repeats a key that the frame did not use. @param {Element} playground @param {KeyboardEventInit} key */

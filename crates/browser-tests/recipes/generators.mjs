@@ -67,5 +67,7 @@ const hexo = {
   "_config.yml": "url: https://example.org/blog\nroot: /blog/\npermalink: :title/\ntheme: landscape\nlanguage: en\n",
   "source/_posts/lesson.md": post(LESSON, 2),
   "source/_posts/article.md": post(ARTICLE, 1),
+  // This figure's expectation is false, so the build fails unless the plugin skips comments.
+  "source/draft.md": `---\ntitle: A draft\n---\n<!--\n${LESSON.replace('chosen "teal"', 'chosen "green"')}-->\n`,
 };
 build("Hexo", ["hexo", "hexo-theme-landscape", "hexo-renderer-marked", "hexo-renderer-ejs", "hexo-renderer-stylus", "hexo-generator-index"], hexo, "hexo generate --bail", "public");

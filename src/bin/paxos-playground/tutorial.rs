@@ -76,7 +76,9 @@ impl Tutorial {
             }
         }
         for (line, target) in &self.links {
-            found.extend(self.link_problem(target).map(|why| (*line, format!("the link “{target}” is broken: {why}"))));
+            found.extend(
+                self.link_problem(*line, target).map(|why| (*line, format!("the link “{target}” is broken: {why}"))),
+            );
         }
         found.sort();
         found.into_iter().map(|(line, problem)| format!("{}:{line}: {problem}", self.path.display())).collect()
@@ -111,26 +113,41 @@ impl Tutorial {
         self.figures.iter().position(|(figure, _)| figure.options.get("id").is_some_and(|own| own == id))
     }
 
-    fn link_problem(&self, target: &str) -> Option<String> {
+    fn link_problem(&self, line: u32, target: &str) -> Option<String> {
         let (page, fragment) = target.split_once('#')?;
         let fragment = fragment.replace("%3A", ":").replace("%3a", ":");
         // `#:~:text=` quotes a passage.
         let (id, caption) = fragment.rsplit_once(':').filter(|_| !fragment.contains(":~:"))?;
+        let note = || {
+            let note = format!("the link “{target}” is left alone, because no figure has the id “{id}”.");
+            output::print_note(Some(&format!("{}:{line}", self.path.display())), &note);
+        };
         if page.is_empty() {
-            return self.reference_problem(id, caption);
+            return self.reference_problem(id, caption, &note);
         }
         let source = file_at(&self.path, page.trim_end_matches(".html"), &["", ".md", ".mdx", ".html", "/index.md"]);
-        Self::read(source?)?.reference_problem(id, caption)
+        Self::read(source?)?.reference_problem(id, caption, &note)
     }
 
-    fn reference_problem(&self, id: &str, caption: &str) -> Option<String> {
+    /// A link whose id no figure has is somebody else's, such as `#thm:main`, unless it names one of our captions.
+    /// `note` is for one that may be either. npm/build/figure.js has the same rule.
+    fn reference_problem(&self, id: &str, caption: &str, note: &dyn Fn()) -> Option<String> {
+        let is_defined = |before: &&str| self.text.contains(&format!("{before}{id}:{caption}"));
+        if ["id=", "id=\"", "id='", "name=\"", "name='", "{#", "{ #", "{: #", "\n("].iter().any(is_defined) {
+            return None;
+        }
         if let Some((figure, scenario)) = self.position_of(id).map(|index| &self.figures[index]) {
             return self.missing_caption(figure, scenario.as_ref(), caption);
         }
-        let is_generated = GENERATED_ANCHORS.split(' ').any(|kind| id.split(':').next() == Some(kind));
-        let is_defined = |before: &&str| self.text.contains(&format!("{before}{id}:{caption}"));
-        let definitions = ["id=", "id=\"", "id='", "name=\"", "name='", "{#", "{ #", "{: #", "\n("];
-        if self.figures.is_empty() || is_generated || definitions.iter().any(is_defined) {
+        let has_caption = |scenario: &Scenario| scenario.caption_number(caption).is_some();
+        let meant: Vec<_> =
+            self.figures.iter().filter(|(_, scenario)| scenario.as_ref().is_some_and(has_caption)).collect();
+        if meant.is_empty() || GENERATED_ANCHORS.split(' ').any(|kind| id.split(':').next() == Some(kind)) {
+            return None;
+        }
+        let is_named = caption.parse::<usize>().is_err();
+        if !meant.iter().any(|(figure, _)| figure.options.get("id").map_or(is_named, |own| is_typo(id, own))) {
+            is_named.then(note);
             return None;
         }
         let ids: Vec<_> = self.figures.iter().filter_map(|(figure, _)| figure.options.get("id")).collect();
@@ -156,6 +173,18 @@ impl Tutorial {
             [] => "the figure has no captions.".to_owned(),
             _ => format!("the figure has no caption “{caption}”. Its captions are: {}.", all.join(", ")),
         })
+    }
+}
+
+/// Whether two words differ at most in case, and by one letter or one swap.
+fn is_typo(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|word| word.to_lowercase().chars().collect::<Vec<_>>());
+    let start = one.iter().zip(&other).take_while(|(one, other)| one == other).count();
+    let (one, other) = (&one[start..], &other[start..]);
+    let end = one.iter().rev().zip(other.iter().rev()).take_while(|(one, other)| one == other).count();
+    match (&one[..one.len() - end], &other[..other.len() - end]) {
+        ([first, second], swapped @ [_, _]) => swapped == [*second, *first],
+        (one, other) => one.len().max(other.len()) <= 1,
     }
 }
 

@@ -22,12 +22,15 @@ pub const CASES: &[Case] = cases![
     a_figure_fills_the_window_below_a_transform,
     a_cached_frame_renews_itself_after_a_deployment,
     a_second_visit_starts_from_the_kept_program,
+    a_link_keeps_a_routers_fragment_and_leaves_other_anchors_alone,
+    a_figure_wakes_in_a_page_that_had_none,
+    a_figure_follows_a_theme_in_any_colour_space,
 ];
 
 const FORCED: &str = "paxos 1\nlatency 30\ntimeout 400\nlose n1->n3 prepare\nlose n1->n3 accept\npropose n1 \"blue\"\n\
     at 105 crash n1\nat 130 propose n3 \"green\"\nat 200 caption forced \"It has no choice.\" why n3\nrun";
 
-async fn page_with(fixture: &Fixture, wanted: &Preferences, body: &str) -> Result<Rc<Page>> {
+pub async fn page_with(fixture: &Fixture, wanted: &Preferences, body: &str) -> Result<Rc<Page>> {
     let script = fixture.site.url("www/blocks.js");
     let html = format!(
         "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'>
@@ -186,5 +189,57 @@ async fn a_second_visit_starts_from_the_kept_program(fixture: Fixture) -> Result
         page.script("return !!document.querySelector('.stage')", vec![]).await? == json!(true),
         "there is no stage"
     );
+    Ok(())
+}
+
+async fn a_link_keeps_a_routers_fragment_and_leaves_other_anchors_alone(fixture: Fixture) -> Result<()> {
+    let links = "<a id=plain href=#fig:forced>a</a><a id=routed href='#/post?id=fig%3aforced'>b</a>
+        <a id=foreign href=#fig:1>c</a><p id=fig:1>Another figure</p>";
+    let page = page_with(&fixture, &Preferences::default(), &(element("id=fig", FORCED) + links)).await?;
+    shows(&page, 0).await?;
+    let after_click = async |from: &str, link: &str| {
+        page.script(&format!("history.replaceState(null, '', '{from}'); {link}.click()"), vec![]).await?;
+        page.text_of("return location.hash").await
+    };
+    for (from, link, expected) in [
+        ("#/post", "plain", "#/post"),
+        ("#/post", "routed", "#/post"),
+        ("#7", "plain", "#7"),
+        ("#foreign", "plain", "#fig:forced"),
+    ] {
+        let found = after_click(from, link).await?;
+        ensure!(found == expected, "from {from}, the {link} link leads to {found}");
+    }
+    page.until("our link has its number", "return plain.dataset.paxosCaption").await?;
+    ensure!(
+        page.script("return foreign.hasAttribute('data-paxos-caption')", vec![]).await? == false,
+        "#fig:1 is taken"
+    );
+    Ok(())
+}
+
+async fn a_figure_wakes_in_a_page_that_had_none(fixture: Fixture) -> Result<()> {
+    let html = format!(
+        "<!doctype html><title>Home</title><script defer src='{}'></script><main>",
+        fixture.site.url("www/wake.js")
+    );
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.put("/home.html", &html)).await?;
+    ensure!(!page.requests().await?.iter().any(|url| url.contains("blocks.js")), "the page loads the figures' script");
+    page.script("document.querySelector('main').innerHTML = arguments[0]", vec![json!(element("", FORCED))]).await?;
+    shows(&page, 0).await.map(drop)
+}
+
+async fn a_figure_follows_a_theme_in_any_colour_space(fixture: Fixture) -> Result<()> {
+    let page = page_with(&fixture, &Preferences::default(), &element("", FORCED)).await?;
+    shows(&page, 0).await?;
+    let shown =
+        format!("{ALL} return all[0].shadowRoot.querySelector('iframe').contentDocument.documentElement.dataset.theme");
+    let colors =
+        ["lab(96 0 -1)", "lch(8 2 260)", "color(display-p3 .9 .9 .9)", "oklch(.2 0 none)", "oklab(.9 0 0 / .8)"];
+    for (color, theme) in colors.into_iter().zip(["dark", "light"].into_iter().cycle()) {
+        page.script("document.body.style.color = arguments[0]", vec![json!(color)]).await?;
+        until_text(&page, &format!("the theme for text in {color}"), &shown, theme).await?;
+    }
     Ok(())
 }
