@@ -144,6 +144,8 @@
 //! - `page/state/offer.rs` says what a reader may see and do in a frame, a lesson, an exercise and so on. Components
 //!   read its result. `page/state/tests/offers.txt` has the table, and `UPDATE_TRANSCRIPTS=1` records a change of it.
 //! - Long work on the page goes through `page/browser/background.rs`, in slices. Its logic lives in the session.
+//! - A browser's translator replaces text nodes. `www/page/translation.js` shields Yew from that, and marks names and
+//!   values. If a component shows users' data, add its class to `VERBATIM` there.
 //! - Translated texts are in `i18n`, in a `words.rs` of the root, or with their lesson or random run.
 //! - The five internal crates have no Cargo feature except `threads`. Cargo already compiles them for each target and
 //!   profile, with and without `threads`, and each further feature would add to those builds.

@@ -77,7 +77,7 @@
         store(({ sessionStorage }) => sessionStorage.removeItem("paxos-just-play"));
       } else if (link.matches(".site-language")) {
         event.preventDefault();
-        chooseLanguage(language() === "en" ? "zh-Hans" : "en");
+        chooseLanguage(language().startsWith("zh") ? "en" : "zh-Hans");
       } else if (link.matches(".site-keys") && page.dataset.screen === "app") {
         event.preventDefault();
         tell("keys");

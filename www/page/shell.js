@@ -73,7 +73,7 @@
     const outline = document.querySelector(".boot");
     outline?.querySelector("img")?.remove();
     if (!outline || !POSTERS.includes(` ${course}${name} `)) return;
-    const poster = Object.assign(new Image(), { alt: "", fetchPriority: "high", src: `posters/${page.lang === "en" ? "" : "zh/"}${course}${name}.svg` });
+    const poster = Object.assign(new Image(), { alt: "", fetchPriority: "high", src: `posters/${page.lang.startsWith("zh") ? "zh/" : ""}${course}${name}.svg` });
     poster.addEventListener("load", () => outline.append(poster));
   }
 

@@ -8,6 +8,26 @@ use paxos_presentation::drawing::stage::figure::{Emphasis, Figure, StageText};
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::scenario::{Inline, inlines};
 
+/// Keeps a browser from translating an element. In the app, `translation.js` does this.
+const VERBATIM: &str = " translate=\"no\"";
+
+fn is_server(word: &str) -> bool {
+    word.strip_prefix('n').is_some_and(|number| number.parse::<u8>().is_ok())
+}
+
+/// Marks the names of servers.
+pub fn with_names(text: &str) -> String {
+    let is_gap = |letter: char| !letter.is_ascii_alphanumeric();
+    let marked = |piece: &str| {
+        let word = piece.trim_end_matches(is_gap);
+        match is_server(word) {
+            true => format!("<span{VERBATIM}>{word}</span>{}", escaped(&piece[word.len()..])),
+            false => escaped(piece),
+        }
+    };
+    text.split_inclusive(is_gap).map(marked).collect()
+}
+
 fn class(names: &[Option<&str>], value: Option<&DrawnValue>) -> String {
     let hues = value.and_then(|value| value.hue).map(hue_class);
     let names: Vec<&str> = names.iter().flatten().copied().chain(hues.into_iter().flatten()).collect();
@@ -39,11 +59,13 @@ fn text(text: &StageText) -> String {
         (text.emphasis == Emphasis::Strong).then_some("is-strong"),
         text.is_left_aligned.then_some("is-left"),
     ];
-    let [before, named, after] = text.parts().map(escaped);
-    let named =
-        if named.is_empty() { named } else { format!("<tspan {}>{named}</tspan>", class(&[bold.classes()[0]], None)) };
+    let [before, mut named, after] = text.parts().map(escaped);
+    if !named.is_empty() {
+        named = format!("<tspan {}{VERBATIM}>{named}</tspan>", class(&[bold.classes()[0]], None));
+    }
+    let verbatim = if is_server(&text.text) { VERBATIM } else { "" };
     format!(
-        "<text {} x=\"{}\" y=\"{}\" font-size=\"{}\">{before}{named}{after}</text>",
+        "<text {}{verbatim} x=\"{}\" y=\"{}\" font-size=\"{}\">{before}{named}{after}</text>",
         class(&names, text.value.as_ref()),
         px(at.x),
         px(at.y),
@@ -54,10 +76,10 @@ fn text(text: &StageText) -> String {
 /// Shows bold parts as such, and quoted values in their colours.
 pub fn with_values(sentence: &str, colors: &ValueColors) -> String {
     let colored = |(index, text): (usize, &str)| match index % 2 {
-        0 => escaped(text),
+        0 => with_names(text),
         _ => {
             let value = Value::new(&text.to_ascii_lowercase()).ok().map(|value| DrawnValue::new(&value, colors));
-            format!("<b {}>{}</b>", class(&[Some("value")], value.as_ref()), escaped(text))
+            format!("<b {}{VERBATIM}>{}</b>", class(&[Some("value")], value.as_ref()), escaped(text))
         }
     };
     let piece = |piece| match piece {

@@ -2,6 +2,7 @@
 
 use super::compile::{keeps_names, linker_output};
 use super::plan::Program;
+use super::translation;
 use crate::files;
 use crate::install::lock;
 use crate::process::{Run, this_program};
@@ -31,7 +32,11 @@ pub fn write(program: &Program, release: bool, folder: &Path) -> Result<()> {
         bindgen.run()?;
         files::write(&stamp, wanted)?;
     }
-    files::copy(&output, folder)
+    files::copy(&output, folder)?;
+    if translation::PROGRAMS.contains(&program.name.as_str()) {
+        translation::connect(folder, &program.name)?;
+    }
+    Ok(())
 }
 
 /// `xtask bindgen INPUT FOLDER NAME [--names] [--demangle]`.

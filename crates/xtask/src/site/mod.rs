@@ -17,6 +17,7 @@ pub mod runtime;
 pub mod serve;
 pub mod stamp;
 mod texts;
+mod translation;
 mod www;
 
 use crate::files;

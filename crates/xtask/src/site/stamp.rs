@@ -3,7 +3,7 @@
 use super::compile::{keeps_names, linker_output, wasm_opt};
 use super::plan::Plan;
 use super::texts::Texts;
-use super::{editor, header, offline, pack, pages, runtime, www};
+use super::{editor, header, offline, pack, pages, runtime, translation, www};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::part::Part;
@@ -46,6 +46,7 @@ pub fn trunk_hook() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR is not set; Trunk sets it")?;
     let release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     www::copy(Path::new(&folder))?;
+    translation::PROGRAMS.iter().try_for_each(|program| translation::connect(Path::new(&folder), program))?;
     editor::bundle(Path::new(&folder))?;
     runtime::build(&Toolchain::install(release)?, Path::new(&folder))?;
     finish(&Plan::read(Path::new("."))?, Path::new(&folder), release)?;

@@ -3,7 +3,7 @@
 //! The sources are grouped by subject, but the site has one flat folder: `www/api/paxos.js` is served as
 //! `www/paxos.js`. Files directly in `www/` go to the top of the site.
 
-use super::{editor, header};
+use super::{editor, header, translation};
 use crate::files;
 use anyhow::{Context, Result, ensure};
 use std::path::Path;
@@ -14,7 +14,9 @@ pub fn copy(site: &Path) -> Result<()> {
     for file in files::walk(sources).iter().filter(|path| path.is_file() && !path.starts_with(editor::SOURCES)) {
         let name = file.file_name().context("a file has no name")?;
         // macOS leaves a .DS_Store in each folder.
-        if name.to_string_lossy().starts_with('.') || file == Path::new(header::TEMPLATE) {
+        if name.to_string_lossy().starts_with('.')
+            || [header::TEMPLATE, translation::SCRIPT].map(Path::new).contains(&file.as_path())
+        {
             continue;
         }
         ensure!(!flat.join(name).exists(), "two files in www/ are named {}", name.display());
