@@ -4,10 +4,19 @@
 /** Other sites may share this origin. sw.js knows this name too. @param {string} url */
 const cacheName = (url) => `paxos unpacked ${new URL("./", url).href}`;
 
+/** A storage that takes longer may never answer, and is not asked again. */
+const PATIENCE_MILLISECONDS = 4000;
+let isSilent = false;
+
 /** Returns the module of an earlier visit. @param {string} url with the build's id as its query */
 export async function kept(url) {
+  if (isSilent) return undefined;
   try {
-    const response = await caches.match(url, { cacheName: cacheName(url) });
+    /** @type {Promise<"late">} */
+    const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISECONDS, "late"));
+    const response = await Promise.race([caches.match(url, { cacheName: cacheName(url) }), late]);
+    isSilent ||= response === "late";
+    if (response === "late") return undefined;
     return response && (await WebAssembly.compileStreaming(response));
   } catch {
     return undefined;

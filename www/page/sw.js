@@ -10,7 +10,7 @@ const BUILD = JSON.parse("__FILES__");
 const FILES = Object.keys(BUILD.hashes);
 /** Tells this script from whatever else the host may send in its place, so it must never change. */
 const SIGNATURE = "the service worker of Paxos Playground";
-/** How long a page waits for the host before it takes the stored copy. */
+/** How long a page waits for the host before it takes the stored copy, and for the storage before it asks the host. */
 const PATIENCE_MILLISECONDS = 3000;
 /** How many files are stored at once. Browsers open six connections to a host, and the page needs some too. */
 const LANES = 4;
@@ -37,7 +37,21 @@ function shared(get) {
   return () => (result ??= get().catch(() => {}).finally(() => (result = undefined)));
 }
 
+/** @returns {Promise<undefined>} */
+const late = () => new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISECONDS));
+
 // ----- the stored builds
+
+/** Whether the storage has left a question unanswered. Nobody waits for it again until it answers one. */
+let isStorageSilent = false;
+
+/** Gives nothing if the storage takes too long. @template T @param {Promise<T>} answer @returns {Promise<T | undefined>} */
+function ifInTime(answer) {
+  let hasAnswered = false;
+  const noted = answer.finally(() => ([hasAnswered, isStorageSilent] = [true, false]));
+  if (isStorageSilent) return Promise.resolve(undefined);
+  return Promise.race([noted, late().then(() => void (isStorageSilent ||= !hasAnswered))]);
+}
 
 /** Returns the ids of the stored builds besides this one, newest first. */
 async function otherBuilds() {
@@ -118,29 +132,38 @@ const buildOnHost = shared(async () => buildOf(await (await fetch(home, { cache:
 /** Answers with a file of this build and no other. The page asks for a reload if there is none.
  * @param {Request} request @param {string} file @param {string} id */
 async function respondFromBuild(request, file, id) {
-  const stored = await storedCopy(file, id);
+  const answer = storedCopy(file, id);
+  const stored = await ifInTime(answer);
   if (stored) return stored;
   // Ask first. Unread responses would use up the connections that this question needs.
   const current = FILES.includes(file) && (await buildOnHost());
-  return current && current !== id ? Response.error() : fetch(request);
+  // Without a network, a slow storage is still the only source.
+  const lastResort = async () => (await answer) ?? Response.error();
+  return current && current !== id ? Response.error() : fetch(request).catch(lastResort);
 }
 
 /** Answers with what the host has now, unless it is down or slow. @param {Request} request @param {string} file */
 async function respondWithNewest(request, file) {
   // The browser's own cache could have the page of an earlier build.
   const fetched = request.mode === "navigate" ? fetch(request, { cache: "no-cache" }) : fetch(request);
-  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISECONDS));
-  const response = await Promise.race([fetched.catch(() => {}), late]);
+  const response = await Promise.race([fetched.catch(() => {}), late()]);
   if (response && !isOutage(response)) return response;
+  const answer = newestCopy(file);
+  return (await ifInTime(answer)) ?? fetched.catch(async () => (await answer) ?? Response.error());
+}
+
+/** @param {string} file */
+async function newestCopy(file) {
   const id = await firstComplete([BUILD.id, ...(await otherBuilds().catch(() => []))]);
-  return (id && (await storedCopy(file, id))) || fetched;
+  return id ? storedCopy(file, id) : undefined;
 }
 
 // A worker that waited, or failed for lack of room, would leave an older one in charge. Open tabs keep their builds.
 worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil(storeBuild().then(() => worker.skipWaiting())));
 worker.addEventListener("activate", (/** @type {any} */ event) => {
   const tidied = FILES.length > 0 ? dropOldBuilds().finally(() => worker.clients.claim()) : retire();
-  event.waitUntil(tidied.catch(() => {}));
+  // Until this ends, the browser holds back every request.
+  event.waitUntil(ifInTime(tidied.catch(() => {})));
 });
 worker.addEventListener("message", (/** @type {any} */ event) => {
   // The pages of earlier releases send these two. Chromium can miss the first skipWaiting if the old worker is busy.
