@@ -22,6 +22,8 @@
   /** @param {string | undefined} name */
   function show(name) {
     clearTimeout(timer);
+    const isTextOpen = Boolean(shown()?.querySelector("details[open]"));
+    for (const text of front.querySelectorAll("details")) text.open = isTextOpen;
     for (const board of boards) {
       board.hidden = board.dataset.try !== name;
       board.classList.remove("is-sweeping", "is-copied");
@@ -32,6 +34,8 @@
     clearTimeout(timer);
     shown()?.classList.remove("is-sweeping");
     focus(".primary");
+    // In a low window, the verdict lies below the picture.
+    shown()?.querySelector(".board-foot")?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {string} line */
@@ -58,7 +62,8 @@
   function startOver(event) {
     show("start");
     // A click by key has no count.
-    focus(event.detail === 0 ? ".large-target" : ".board-picture");
+    focus(event.detail === 0 ? "[open] > summary, .large-target" : ".board-picture");
+    shown()?.querySelector(".board-picture")?.scrollIntoView({ block: "nearest" });
   }
 
   async function share() {

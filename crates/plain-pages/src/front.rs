@@ -2,17 +2,18 @@
 //!
 //! The markup is that of the app's puzzles (`src/page/screens/puzzle`), and `www/page/front.js` operates it.
 
-use crate::markup::{shapes, with_values};
+use crate::markup::{shapes, with_names, with_values};
 use crate::page::escaped;
 use anyhow::{Context, Result, ensure};
 use paxos_presentation::course::puzzles::PUZZLES;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::flow::{LargeChart, LargePicture};
+use paxos_presentation::drawing::flow::{LargeChart, LargePicture, LargeTarget, Narrator, Passage};
 use paxos_presentation::drawing::points::Point;
 use paxos_presentation::explain::tries::Report;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::PlaceWords;
 use paxos_presentation::i18n::fill::fill;
+use paxos_presentation::i18n::narration::NarrationWords;
 use paxos_presentation::i18n::puzzles::{self, FrontWords, PuzzleLabels};
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::edits::Edit;
@@ -105,8 +106,9 @@ impl<'a> Board<'a> {
         };
         let pictures: String = Lang::ALL.into_iter().flat_map(|lang| SIZES.map(|size| self.svg(lang, size))).collect();
         format!(
-            "<section {attributes}>{}<div class=\"board-picture\" tabindex=\"-1\">{pictures}</div>{}</section>\n",
+            "<section {attributes}>{}<div class=\"board-picture\" tabindex=\"-1\">{}{pictures}</div>{}</section>\n",
             self.aim(),
+            self.text(),
             self.foot()
         )
     }
@@ -121,14 +123,7 @@ impl<'a> Board<'a> {
     }
 
     fn aim(&self) -> String {
-        let goal = self
-            .run
-            .scenario()
-            .body
-            .iter()
-            .find(|line| line.what.is_exercise())
-            .and_then(|line| line.what.shown_text());
-        let goal = self.sentences(|lang| goal.and_then(|text| bilingual(lang, text)).unwrap_or_default().to_owned());
+        let goal = self.sentences(|lang| puzzles::goal(lang, self.run.scenario()).to_owned());
         let left = both(|lang| puzzles::edits_left(lang, &self.puzzle.left, EditKind::Drop));
         let spent = if self.dropped.is_some() { " class=\"is-spent\"" } else { "" };
         let cheer = match self.puzzle.is_solved {
@@ -143,6 +138,30 @@ impl<'a> Board<'a> {
             "<div class=\"board-aim\"><h2>{goal}</h2><ul class=\"board-budget\"><li{spent}>{}{left}</li></ul>{cheer}</div>",
             icon(CROSS)
         )
+    }
+
+    /// Returns the run as text.
+    fn text(&self) -> String {
+        let outline = self.run.outline();
+        let list = |lang: Lang| {
+            let chart = LargeChart::new(&self.run, lang)?;
+            let targets =
+                if self.dropped.is_none() { self.picture(lang, SIZES[0].1).ok()?.targets } else { Vec::new() };
+            let button = |LargeTarget { id, name, .. }: &LargeTarget| {
+                format!("<button type=\"button\" class=\"button\" data-drop=\"{id}\">{}</button>", escaped(name))
+            };
+            let step = |Passage { tick, text, sent, .. }| {
+                let tick = fill(NarrationWords::of(lang).at_tick, &[("tick", &tick)]);
+                let buttons: String = targets.iter().filter(|target| sent.contains(&target.id)).map(button).collect();
+                format!("<li><p><b>{tick}</b> {}</p>{buttons}</li>", with_names(&text))
+            };
+            let steps: String =
+                Narrator::new(chart.chart(), outline.history()?).passages().into_iter().map(step).collect();
+            Some(format!("<ol class=\"in-{}\" tabindex=\"0\">{steps}</ol>", lang.pick("en", "zh")))
+        };
+        let lists: String = Lang::ALL.into_iter().filter_map(list).collect();
+        let title = label(|lang| NarrationWords::of(lang).title);
+        format!("<details class=\"run-text\"><summary>{title}</summary>{lists}</details>")
     }
 
     fn picture(&self, lang: Lang, size: Point) -> Result<LargePicture> {
@@ -249,9 +268,10 @@ impl<'a> Board<'a> {
     }
 
     fn foot_of_start(&self) -> String {
-        let hint = |is_plain| both(|lang| escaped(&puzzles::hint(lang, self.solution, is_plain)));
+        let hint = |is_plain| both(|lang| with_names(&puzzles::hint(lang, self.solution, is_plain)));
         let words = format!(
-            "<strong class=\"no-hint\"><span class=\"if-mouse\">{}</span><span class=\"if-finger\">{}</span></strong><strong class=\"first-hint\">{}</strong><strong class=\"second-hint\">{}</strong>",
+            "<span class=\"no-hint visually-hidden\">{}</span><strong class=\"no-hint\" aria-hidden=\"true\"><span class=\"if-mouse\">{}</span><span class=\"if-finger\">{}</span></strong><strong class=\"first-hint\">{}</strong><strong class=\"second-hint\">{}</strong>",
+            label(|lang| NarrationWords::of(lang).instruction),
             label(|lang| FrontWords::of(lang).click),
             label(|lang| FrontWords::of(lang).tap),
             hint(false),

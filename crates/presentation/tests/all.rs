@@ -12,6 +12,7 @@ mod explain_raft;
 mod lab;
 mod ladder;
 mod marking;
+mod narration;
 mod practice;
 mod puzzles;
 mod rules;

@@ -36,6 +36,7 @@ pub mod library;
 pub mod logs;
 pub mod marking;
 pub mod naming;
+pub mod narration;
 pub mod navigation;
 pub mod omission;
 pub mod order;

@@ -2,8 +2,12 @@
 
 use super::FlowRun;
 use super::hand::drop_or_restore;
+use crate::page::widgets::icons::Icon;
 use paxos_engine::node::NodeId;
-use paxos_presentation::drawing::flow::{Layout, Target};
+use paxos_presentation::drawing::flow::{Chart, Layout, Target};
+use paxos_presentation::i18n::Lang;
+use paxos_presentation::i18n::flow::FlowLabels;
+use paxos_presentation::i18n::puzzles::MoveLabels;
 use paxos_session::edits::Edit;
 use paxos_session::scenario::{EditBudget, EditKind};
 use std::rc::Rc;
@@ -25,9 +29,9 @@ pub(crate) struct Board {
 }
 
 /// Returns the edits of a message that a click or a button can make. A delay is as long as the budget allows.
-pub(super) fn message_edits(layout: &Layout, id: u32, left: &EditBudget) -> Vec<Edit> {
-    match drop_or_restore(layout, id) {
-        Some(Edit::Drop(_)) if is_delayed(layout, id) => vec![Edit::Delay(id, 0)],
+pub(super) fn message_edits(chart: &Chart, id: u32, left: &EditBudget) -> Vec<Edit> {
+    match drop_or_restore(chart, id) {
+        Some(Edit::Drop(_)) if is_delayed(chart, id) => vec![Edit::Delay(id, 0)],
         Some(drop @ Edit::Drop(_)) => {
             let all = [(EditKind::Drop, drop), (EditKind::Delay, Edit::Delay(id, left.ticks(EditKind::Delay)))];
             all.into_iter().filter(|(kind, _)| left.count(*kind) > 0).map(|(_, edit)| edit).collect()
@@ -36,12 +40,39 @@ pub(super) fn message_edits(layout: &Layout, id: u32, left: &EditBudget) -> Vec<
     }
 }
 
-fn is_delayed(layout: &Layout, id: u32) -> bool {
-    layout.chart.arrow(id).is_some_and(|arrow| arrow.delay_ticks > 0)
+/// Returns the sign and the name of an edit of a message, and the hint for a mouse.
+pub(super) fn message_offer(edit: &Edit, lang: Lang) -> (Icon, &'static str, &'static str) {
+    let (words, labels) = (FlowLabels::of(lang), MoveLabels::of(lang));
+    match edit {
+        Edit::Restore(_) => (Icon::Undo, words.restore, words.click_to_restore),
+        Edit::Delay(_, 0) => (Icon::Undo, labels.undo_delay, labels.click_to_undo),
+        Edit::Delay(..) => (Icon::Pause, labels.delay_it, labels.click_to_delay),
+        _ => (Icon::Bin, words.drop_it, words.click_to_drop),
+    }
+}
+
+/// Returns the edits of a node at a tick, each with its sign and its name.
+pub(super) fn node_offers(node: NodeId, tick: u64, left: &EditBudget, lang: Lang) -> Vec<(Icon, &'static str, Edit)> {
+    let (words, labels) = (FlowLabels::of(lang), MoveLabels::of(lang));
+    let offer = |kind| {
+        let (sign, name) = match kind {
+            EditKind::Restart => (Icon::Replay, words.restart_here),
+            EditKind::Wipe => (Icon::Bolt, labels.wipe_here),
+            EditKind::Pause => (Icon::Pause, labels.pause_here),
+            EditKind::Cut => (Icon::Scissors, words.cut_here),
+            EditKind::Crash | EditKind::Drop | EditKind::Delay => (Icon::Bolt, words.crash_here),
+        };
+        Some((sign, name, Edit::Add(tick, left.command(kind, node)?)))
+    };
+    left.kinds().filter_map(offer).collect()
+}
+
+fn is_delayed(chart: &Chart, id: u32) -> bool {
+    chart.arrow(id).is_some_and(|arrow| arrow.delay_ticks > 0)
 }
 
 pub(super) fn may_drag(layout: &Layout, target: Target, left: &EditBudget) -> bool {
-    target.message().is_some_and(|id| left.count(EditKind::Delay) > 0 || is_delayed(layout, id))
+    target.message().is_some_and(|id| left.count(EditKind::Delay) > 0 || is_delayed(&layout.chart, id))
 }
 
 /// Moves the keys' stops on a line from right before each arrival to right after it, which the card can name.

@@ -20,7 +20,7 @@ const MAX_RENDERS: usize = 50;
 pub(super) fn search_of(previewer: Rc<Previewer>, layout: &Layout) -> EditSearch {
     let mut arrows: Vec<_> = layout.chart.arrows.iter().collect();
     arrows.sort_by_key(|arrow| arrow.weight == Weight::Routine);
-    let edits = arrows.iter().filter_map(|arrow| Some((arrow.id, drop_or_restore(layout, arrow.id)?)));
+    let edits = arrows.iter().filter_map(|arrow| Some((arrow.id, drop_or_restore(&layout.chart, arrow.id)?)));
     EditSearch::new(previewer, edits.collect())
 }
 

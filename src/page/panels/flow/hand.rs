@@ -3,7 +3,7 @@
 use super::{Request, board};
 use crate::page::state::model::{Selection, Tool};
 use paxos_engine::sim::Command;
-use paxos_presentation::drawing::flow::{Fate, Layout, Target};
+use paxos_presentation::drawing::flow::{Chart, Fate, Layout, Target};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_session::edits::Edit;
 use paxos_session::scenario::{EditBudget, EditKind};
@@ -54,8 +54,8 @@ pub(super) struct Abilities {
 impl Abilities {
     /// Returns the edit that a click on a message makes. If a puzzle offers two, the card asks which one.
     fn edit_of_click(self, layout: &Layout, id: u32) -> Option<Edit> {
-        let Some(left) = &self.left else { return drop_or_restore(layout, id).filter(|_| self.edits) };
-        let mut edits = board::message_edits(layout, id, left);
+        let Some(left) = &self.left else { return drop_or_restore(&layout.chart, id).filter(|_| self.edits) };
+        let mut edits = board::message_edits(&layout.chart, id, left);
         edits.pop().filter(|_| self.edits && edits.is_empty())
     }
 
@@ -150,8 +150,8 @@ pub(super) struct Hand {
 }
 
 /// Returns the edit that drops a message, or restores it. A message that is lost anyway has none.
-pub(super) fn drop_or_restore(layout: &Layout, id: u32) -> Option<Edit> {
-    let arrow = layout.chart.arrow(id)?;
+pub(super) fn drop_or_restore(chart: &Chart, id: u32) -> Option<Edit> {
+    let arrow = chart.arrow(id)?;
     match arrow.fate {
         _ if arrow.is_dropped() => Some(Edit::Restore(id)),
         Fate::Lost { .. } => None,
@@ -196,7 +196,7 @@ impl Hand {
         // A preview would give a puzzle away.
         match self.target.filter(|_| can.edits && can.left.is_none())? {
             _ if self.is_dragging() => self.press.as_ref()?.edit.clone(),
-            Target::Message(id) | Target::Head(id) if can.tool != Tool::Cut => drop_or_restore(layout, id),
+            Target::Message(id) | Target::Head(id) if can.tool != Tool::Cut => drop_or_restore(&layout.chart, id),
             Target::Pin(line) => {
                 layout.chart.pin_of_line(line).filter(|(pin, _)| !pin.is_idle).and(Some(Edit::Remove(line)))
             }

@@ -5,7 +5,8 @@
 //!
 //! `charting` lays the run out. `hand` decides what the pointer and the keys do, and `input` feeds it. `preview` tries
 //! the edit under the hand, and `card` says what it would change. `deciders` finds the messages that decide the run,
-//! and `viewport` moves the cursor and scrolls. `board` limits all this in a puzzle.
+//! and `viewport` moves the cursor and scrolls. `board` limits all this in a puzzle. `text` tells the same run in
+//! sentences.
 
 mod board;
 mod card;
@@ -18,10 +19,12 @@ mod menu;
 mod preview;
 #[cfg(test)]
 mod tests;
+mod text;
 mod viewport;
 
 pub(crate) use board::Board;
 pub(crate) use card::loss_preview;
+pub(crate) use text::{RunText, use_run_text};
 
 use super::stage::figure::render_shapes;
 use crate::page::browser::clock::DisplayClock;
@@ -186,6 +189,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let is_behind_chain = props.chain().is_some() && card.as_ref().is_some_and(|card| card.yields(&hand.borrow()));
     let ghost = prospect.filter(|_| !is_drawn && !is_behind_chain).and_then(|it| previewed_ghost(props, &shown, it));
     let is_lit = !is_drawn && !is_busy;
+    let text = use_text(props, &layout, charted.is_stale);
     use_axis(props, &layout, *zoom == 0);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
@@ -233,12 +237,29 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{words.empty}</p>
             }
+            {text}
             {deciders.legend(props.lang)}
             {menu::menu(props, &zoom, props.run.previewer.is_some() && props.board.is_none() && !layout.chart.arrows.is_empty())}
             <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang}
                 {is_docked} is_hidden={is_behind_chain} />
         </div>
     }
+}
+
+/// The text stands still during playback, when nobody could keep up with it.
+#[hook]
+fn use_text(props: &FlowProps, layout: &Shared<Layout>, is_stale: bool) -> Html {
+    let told = use_mut_ref(|| layout.clone());
+    if !props.is_playing && !is_stale {
+        told.replace(layout.clone());
+    }
+    let version = (told.borrow().clone(), props.run.previewer.is_some());
+    use_run_text(props.lang, version, || {
+        let on_edit = props.run.previewer.as_ref().map(|_| props.on_request.reform(Request::Edit));
+        let left = props.board.as_ref().map(|board| board.left);
+        let text = RunText { chart: &layout.chart, lang: props.lang, on_edit, left };
+        props.run.history.read(|history| text.steps(history))
+    })
 }
 
 /// Paints the gutter at the moment under the pointer, or else at the cursor. A chain hides the cursor, so the gutter

@@ -75,7 +75,7 @@ impl Try {
     }
 
     /// A puzzle with reasons wants tries first. An author's puzzle without any takes the claim at once.
-    fn claim(&self) -> Option<Callback<MouseEvent>> {
+    pub(super) fn claim(&self) -> Option<Callback<MouseEvent>> {
         let has_reasons = self.controller.read(|run| run.scenario().obstacles().next().is_some());
         if has_reasons {
             let choose = self.wish(false, |it, _| Wishes { is_choosing: true, ..it }).reform(|event| {
@@ -98,7 +98,7 @@ impl Try {
         let again = self.wish(true, |it, _| it).reform(|event: MouseEvent| {
             // The button is about to go. A click by key has no count.
             let next = if event.detail() == 0 { ".flow-scroll, .large-target" } else { "#stage" };
-            platform::soon(move || _ = platform::focus_first(next));
+            platform::soon(move || _ = platform::focus_first(".run-text[open] summary") || platform::focus_first(next));
             event
         });
         html! {

@@ -17,6 +17,7 @@ pub use list::top;
 
 use super::dock::dock;
 use super::regions::Regions;
+use crate::page::browser::platform;
 use crate::page::controls::notice::Notices;
 use crate::page::effects::RunController;
 use crate::page::panels::protocol::PageHooks;
@@ -29,7 +30,7 @@ use paxos_presentation::drawing::flow::LargeChart;
 use paxos_presentation::explain::tries::Report;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::puzzles::{self, PuzzleLabels, edits_left};
-use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
+use paxos_presentation::i18n::shell::ShellLabels;
 use paxos_protocols::with_protocol;
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::puzzles::PuzzleView;
@@ -74,6 +75,7 @@ fn PuzzleScreen(PuzzleProps { controller, page }: &PuzzleProps) -> Html {
         controller.read(|run| Report::new(run, &puzzle, chain.as_deref(), *lang))
     });
     let now = Try { controller: controller.clone(), page: page.clone(), puzzle, coach, report, sweep, is_large };
+    use_focus_on_goal(&now);
     let class = classes!(
         "board",
         is_large.then_some("is-large"),
@@ -98,6 +100,18 @@ fn PuzzleScreen(PuzzleProps { controller, page }: &PuzzleProps) -> Html {
             <status::Foot now={now.clone()} />
         </div>
     }
+}
+
+/// A screen reader begins a new puzzle with its goal. An author keeps typing, and a frame leaves the focus to its host.
+#[hook]
+fn use_focus_on_goal(now: &Try) {
+    let is_wanted = now.coach.standing == Standing::Open && now.page.editor.is_none() && now.page.embed.is_none();
+    use_effect_with((), move |()| {
+        if is_wanted {
+            // The app may still be hidden behind the front page.
+            platform::soon(|| platform::focus("puzzle-goal"));
+        }
+    });
 }
 
 impl Try {
@@ -145,10 +159,7 @@ impl Try {
     /// The goal keeps its room beneath the cheer, so that the picture stays where it is.
     fn heading(&self) -> Html {
         let lang = self.page.lang;
-        let ask = |run: &Session| {
-            let line = run.scenario().body.iter().find(|line| line.what.is_exercise())?;
-            bilingual(lang, line.what.shown_text()?).map(str::to_owned)
-        };
+        let goal = self.controller.read(|run| puzzles::goal(lang, run.scenario()).to_owned());
         let tally = |kind| {
             let class = classes!((self.puzzle.left.count(kind) == 0).then_some("is-spent"));
             html! { <li {class}>{icon(Icon::Cross)}{edits_left(lang, &self.puzzle.left, kind)}</li> }
@@ -156,7 +167,7 @@ impl Try {
         let cheer = if self.puzzle.is_solved { &self.report.cheer } else { self.words().right };
         html! {
             <div class="board-aim">
-                <h2 id="puzzle-goal" tabindex="-1">{authored_in_puzzle(&self.controller.read(ask).unwrap_or_default(), &self.colors())}</h2>
+                <h2 id="puzzle-goal" tabindex="-1" aria-describedby="dock">{authored_in_puzzle(&goal, &self.colors())}</h2>
                 <ul class="board-budget">{for self.puzzle.budget.kinds().map(tally)}</ul>
                 if self.shows_win() {
                     <p class="board-cheer"><i>{icon(Icon::Check)}</i><span>{authored_in_puzzle(cheer, &self.colors())}</span></p>

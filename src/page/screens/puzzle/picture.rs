@@ -1,7 +1,7 @@
 //! The picture of a puzzle: the large one for the first puzzles, and otherwise the flow.
 
 use super::Try;
-use crate::page::panels::flow::{Board, FlowPicture, FlowRun, Request};
+use crate::page::panels::flow::{Board, FlowPicture, FlowRun, Request, RunText, use_run_text};
 use crate::page::panels::stage::figure::render_shapes;
 use crate::page::screens::flow::with_future;
 use crate::page::state::WorkbenchAction;
@@ -84,7 +84,16 @@ fn Large(PictureProps { now }: &PictureProps) -> Html {
         let (untouched, tried) = (*untouched).as_ref().zip((*tried).as_ref())?;
         Some(LargePicture::new(untouched, tried, Point::new(width, height), sweep.line, chain.map(|it| &**it)))
     };
-    html! { <div class="large-box" ref={root}>{size.and_then(draw).map(|picture| layers(now, &picture))}</div> }
+    let text = use_run_text(page.lang, tried.clone(), || steps(now, (*tried).as_ref()).unwrap_or_default());
+    html! { <div class="large-box" ref={root}>{text}{size.and_then(draw).map(|picture| layers(now, &picture))}</div> }
+}
+
+fn steps(now: &Try, tried: Option<&LargeChart>) -> Option<Html> {
+    let controller = now.controller.clone();
+    let on_edit = Callback::from(move |edit| controller.dispatch(WorkbenchAction::Edit(edit)));
+    let on_edit = (now.page.offer().changes_run && !now.puzzle.is_solved).then_some(on_edit);
+    let text = RunText { chart: tried?.chart(), lang: now.page.lang, on_edit, left: Some(now.puzzle.left) };
+    Some(text.steps(now.controller.read(Session::outline).history()?))
 }
 
 fn layers(now: &Try, picture: &LargePicture) -> Html {

@@ -11,6 +11,7 @@ use paxos_presentation::explain::tries::joined;
 use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::with_thousands_separators;
+use paxos_presentation::i18n::narration::NarrationWords;
 use paxos_presentation::i18n::puzzles;
 use paxos_session::puzzles::PuzzleVerdict;
 use yew::prelude::*;
@@ -73,6 +74,16 @@ impl Try {
         puzzles::instruction(self.page.lang, &self.puzzle.left, platform::media_matches("(pointer: coarse)"))
     }
 
+    /// A screen reader gets no advice about pointing, and hears what the cross in the picture says.
+    fn spoken_instruction(&self) -> String {
+        let (lang, left) = (self.page.lang, &self.puzzle.left);
+        if self.puzzle.edit_count() == 0 {
+            return NarrationWords::of(lang).instruction.to_owned();
+        }
+        let count = |kind| fill(NarrationWords::of(lang).sentence, &[("text", &puzzles::edits_left(lang, left, kind))]);
+        self.puzzle.budget.kinds().fold(self.report.edits.clone(), |text, kind| joined(lang, &text, &count(kind)))
+    }
+
     fn verdict(&self) -> Html {
         let (words, lang, report) = (self.words(), self.page.lang, &self.report);
         let edits = html! { <span class="board-edits">{self.sentences(&report.edits)}{" "}</span> };
@@ -97,9 +108,17 @@ impl Try {
                 </>
             },
             Standing::Failed => {
-                html! { <><strong>{words.failed}</strong>{" "}{edits}{self.sentences(&report.instead)}</> }
+                let claim = self
+                    .claim()
+                    .map(|_| html! { <span class="visually-hidden">{" "}{NarrationWords::of(lang).may_claim}</span> });
+                html! { <><strong>{words.failed}</strong>{" "}{edits}{self.sentences(&report.instead)}{claim}</> }
             }
-            Standing::Open => html! { <span class="board-instruction">{self.instruction()}</span> },
+            Standing::Open => html! {
+                <>
+                    <span class="board-instruction" aria-hidden="true">{self.instruction()}</span>
+                    <span class="visually-hidden">{self.spoken_instruction()}</span>
+                </>
+            },
             Standing::Refuted => html! { <strong>{words.wrong_reason}</strong> },
             _ if self.is_searching() => self.with_tries(words.searching).into(),
             Standing::Hinted => html! { <strong>{self.hint()}</strong> },

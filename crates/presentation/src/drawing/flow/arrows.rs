@@ -105,7 +105,7 @@ impl Arrow {
 
     /// Returns the message's name, such as `accept blue`.
     pub fn title(&self) -> String {
-        format!("{} {}", self.words.plain, self.words.bold).trim().to_owned()
+        self.words.whole()
     }
 }
 

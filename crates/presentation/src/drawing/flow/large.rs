@@ -46,6 +46,10 @@ impl LargeChart {
         Some(Self(Chart::new(history, &options)))
     }
 
+    pub fn chart(&self) -> &Chart {
+        &self.0
+    }
+
     /// Whether an untouched puzzle gets the large picture: it speaks plainly, allows only drops, and has three
     /// servers with a few arrows between neighbours.
     pub fn suits(run: &Session) -> bool {

@@ -8,7 +8,8 @@
 //! | 4 | `layout`, with `tags` and `names` | where each label goes, and which are left out |
 //! | 5 | `paint`, `overlay`, `gutter` | figures, which both the page and the exports draw |
 //!
-//! `targets` finds what the user points at, and `chain` lights what an outcome rests on.
+//! `targets` finds what the user points at, and `chain` lights what an outcome rests on. `narration` tells a
+//! chart in sentences.
 //!
 //! For puzzles, `replay` keeps the scale through an edit, and `large` and `thumbnail` paint a chart in other ways.
 //!
@@ -26,6 +27,7 @@ mod layout;
 mod log_tests;
 pub mod marks;
 mod names;
+mod narration;
 mod overlay;
 mod paint;
 mod phases;
@@ -49,6 +51,7 @@ pub use chart::{Chart, ChartOptions, MAX_CHARTED_EVENTS, Pin, StoryLabel, events
 pub use frame::Frame;
 pub use large::{LargeChart, LargePicture, LargeTarget};
 pub use layout::Layout;
+pub use narration::{Narrator, Passage};
 pub use paint::Tense;
 pub use targets::Target;
 pub use thumbnail::{THUMBNAIL_SIZE, thumbnail};

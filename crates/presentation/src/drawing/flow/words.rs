@@ -33,6 +33,10 @@ impl Words {
         Self { value: Some(value.clone()), ..Self::new(plain, value_name(&value, lang)) }
     }
 
+    pub(super) fn whole(&self) -> String {
+        format!("{} {}", self.plain, self.bold).trim().to_owned()
+    }
+
     /// Returns the words on one line.
     pub(super) fn line(&self, size: f64) -> Block {
         let space = if self.plain.is_empty() || self.bold.is_empty() { "" } else { " " };

@@ -14,7 +14,7 @@ use crate::page::widgets::values::colored;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Command;
 use paxos_presentation::drawing::draw::px;
-use paxos_presentation::drawing::flow::{Layout, Target};
+use paxos_presentation::drawing::flow::{Layout, Narrator, Target};
 use paxos_presentation::drawing::stage::geometry::Point;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::actions::ActionLabels;
@@ -41,6 +41,8 @@ pub(super) struct Card {
     /// What the target is, and how to act on it.
     pub notes: Vec<String>,
     pub buttons: Vec<CardButton>,
+    /// What the picture shows at the target, for a screen reader.
+    spoken: Option<String>,
     /// A server's line gets a list of commands beside the pointer.
     is_menu: bool,
     is_luck: bool,
@@ -107,7 +109,9 @@ pub(super) fn use_card(
             }
         };
         let is_luck = matches!(prospect, Some(Prospect::Known(consequence, _)) if consequence.is_luck);
-        Some(Shared::new(Card { colors: props.run.history.read(|history| history.value_colors()), is_luck, ..card }))
+        let colors = props.run.history.read(|history| history.value_colors());
+        let spoken = target.filter(|_| *grip == Grip::Keys).and_then(|target| writer.spoken(target));
+        Some(Shared::new(Card { colors, is_luck, spoken, ..card }))
     });
     (*card).clone()
 }
@@ -131,6 +135,20 @@ impl Writer<'_> {
         })
     }
 
+    fn spoken(&self, target: Target) -> Option<String> {
+        self.props.run.history.read(|history| {
+            let narrator = Narrator::new(&self.layout.chart, history);
+            match target {
+                Target::Message(id) | Target::Head(id) => narrator.fate_of(id),
+                // In a puzzle, the keys stop right after an arrival.
+                Target::Line(node, tick) => {
+                    Some(narrator.deeds_at(node, tick.saturating_sub(self.props.board.is_some().into())))
+                }
+                Target::Pin(_) | Target::Fold(..) | Target::Phase(_) | Target::Outcome(_) => None,
+            }
+        })
+    }
+
     /// Only a mouse gets the hint. The other ways have buttons or keys.
     fn notes(&self, name: String, hint: Option<&str>) -> Vec<String> {
         [name].into_iter().chain(hint.filter(|_| self.grip == Grip::Hover).map(str::to_owned)).collect()
@@ -148,7 +166,7 @@ impl Writer<'_> {
         let words = self.words;
         let premises = PreviewWords::of(self.props.lang);
         let arrow = self.layout.chart.arrow(id)?;
-        let edit = drop_or_restore(self.layout, id).filter(|_| self.props.run.previewer.is_some());
+        let edit = drop_or_restore(&self.layout.chart, id).filter(|_| self.props.run.previewer.is_some());
         let is_dropped = matches!(edit, Some(Edit::Restore(_)));
         let premise = if is_dropped { premises.with } else { premises.without };
         let hint = if is_dropped { words.click_to_restore } else { words.click_to_drop };
@@ -324,6 +342,7 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang, is_docked, is
                         </p>
                     }
                     <p class="flow-notes">{card.notes.join(" · ")}</p>
+                    if let Some(spoken) = &card.spoken { <p class="visually-hidden">{spoken.clone()}</p> }
                 </div>
                 {for card.buttons.iter().map(button)}
                 if !card.buttons.is_empty() && !card.is_menu {

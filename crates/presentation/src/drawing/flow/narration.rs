@@ -1,0 +1,291 @@
+//! Tells a chart in sentences, in the order of time. It says what the picture shows, so it hides the same things and
+//! uses the same plain words.
+
+use super::arrows::{Arrow, Fate, Weight};
+use super::chart::{Chart, Pin};
+use super::ribbons::{Inset, InsetKind, Span};
+use crate::drawing::entry::{DrawnEntry, EntryState};
+use crate::drawing::logs::Cluster;
+use crate::i18n::fill::fill;
+use crate::i18n::flow::FlowWords;
+use crate::i18n::naming::node_list;
+use crate::i18n::narration::NarrationWords;
+use crate::i18n::words::log::LogWords;
+use paxos_engine::node::{Kind, NodeId};
+use paxos_engine::sim::{Command, LossCause};
+use paxos_session::{CellView, RunHistory};
+use std::collections::BTreeSet;
+
+/// Of a longer log, only the end is told.
+const MAX_TOLD_ENTRIES: usize = 6;
+
+/// What happens in one event.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Passage {
+    pub tick: u64,
+    pub text: String,
+    /// The messages that leave here.
+    pub sent: Vec<u32>,
+    /// The lines of the user's commands that take effect here.
+    pub commands: Vec<usize>,
+    /// The nodes that act here for the last time in this tick, each with the first tick after that.
+    pub actors: Vec<(NodeId, u64)>,
+}
+
+pub struct Narrator<'a> {
+    chart: &'a Chart,
+    history: RunHistory<'a>,
+    words: &'static NarrationWords,
+}
+
+impl<'a> Narrator<'a> {
+    /// `chart` must have been made from `history`.
+    pub fn new(chart: &'a Chart, history: RunHistory<'a>) -> Self {
+        Self { chart, history, words: NarrationWords::of(chart.lang) }
+    }
+
+    pub fn passages(&self) -> Vec<Passage> {
+        let mut passages: Vec<_> = (0..=self.chart.last_step()).filter_map(|step| self.passage(step)).collect();
+        let mut later = BTreeSet::new();
+        for passage in passages.iter_mut().rev() {
+            passage.actors.retain(|actor| later.insert(*actor));
+        }
+        passages
+    }
+
+    /// Says what a message causes, or else what becomes of it.
+    pub fn fate_of(&self, id: u32) -> Option<String> {
+        let arrow = self.chart.arrow(id)?;
+        let Some(step) = arrow.arrival_step() else { return Some(self.as_sentence(self.end_of(arrow)?)) };
+        let effects = self.joined(self.effects(step));
+        (!effects.is_empty()).then(|| fill(self.words.on_arrival, &[("text", &effects)]))
+    }
+
+    /// Says what a node does in a tick.
+    pub fn deeds_at(&self, node: NodeId, tick: u64) -> String {
+        let steps = (1..self.chart.last_step()).filter(|step| self.chart.ticks[*step] == tick);
+        self.joined(steps.filter(|step| self.actor(*step) == Some(node)).flat_map(|step| self.effects(step)).collect())
+    }
+
+    fn passage(&self, step: usize) -> Option<Passage> {
+        let chart = self.chart;
+        let tick = chart.ticks[step];
+        let mut sentences = if step == 0 { self.start() } else { self.arrivals(step) };
+        sentences.extend(self.effects(step));
+        let has_actor = !sentences.is_empty();
+        for fold in chart.folds.iter().filter(|it| it.steps.start == step && it.word != FlowWords::of(chart.lang).fold)
+        {
+            sentences.push(fill(self.words.routine, &[("kind", &fold.word), ("tick", &(fold.ticks.end - 1))]));
+        }
+        sentences.extend((step == chart.last_step()).then(|| self.words.end.to_owned()));
+        let actors = match step {
+            0 => chart.lanes.iter().map(|node| (*node, tick)).collect(),
+            _ => Vec::from_iter(self.actor(step).filter(|_| has_actor).map(|node| (node, tick + 1))),
+        };
+        let sent = self.sent_at(step).map(|arrow| arrow.id).collect();
+        let commands = chart.pins.iter().filter(|pin| pin.step == step && !pin.is_given).map(|pin| pin.line).collect();
+        (!sentences.is_empty()).then(|| Passage { tick, text: self.joined(sentences), sent, commands, actors })
+    }
+
+    fn as_sentence(&self, text: String) -> String {
+        fill(self.words.sentence, &[("text", &text)])
+    }
+
+    fn joined(&self, mut sentences: Vec<String>) -> String {
+        // In plain words, a proposal and its ribbon say the same.
+        sentences.dedup();
+        sentences.into_iter().map(|text| self.as_sentence(text)).collect::<Vec<_>>().join(self.chart.lang.pick(" ", ""))
+    }
+
+    fn actor(&self, step: usize) -> Option<NodeId> {
+        let event = self.chart.event_of(step).filter(|event| self.chart.events.contains(event))?;
+        self.history.event(event)?.node.filter(|node| self.chart.find_lane(*node).is_some())
+    }
+
+    fn start(&self) -> Vec<String> {
+        let chart = self.chart;
+        let mut sentences = vec![fill(self.words.taking_part, &[("nodes", &node_list(chart.lang, &chart.lanes))])];
+        if chart.events.start > 0 {
+            sentences.extend(chart.lanes.iter().filter_map(|node| self.log(*node, 0)));
+        }
+        sentences
+    }
+
+    fn arrivals(&self, step: usize) -> Vec<String> {
+        let ends = self
+            .chart
+            .arrows
+            .iter()
+            .filter(|arrow| arrow.weight != Weight::Routine && step_of_end(arrow) == Some(step));
+        ends.filter_map(|arrow| self.end_of(arrow)).collect()
+    }
+
+    fn end_of(&self, arrow: &Arrow) -> Option<String> {
+        let words = self.words;
+        let template = match arrow.fate {
+            Fate::Delivered(_) if arrow.weight == Weight::Ignored => words.ignores,
+            Fate::Delivered(_) if arrow.delay_ticks > 0 => words.gets_late,
+            Fate::Delivered(_) => words.gets,
+            Fate::Lost { cause: LossCause::ByHand, .. } => words.dropped,
+            Fate::Lost { cause: LossCause::ReceiverDown, .. } => words.lost_at_receiver,
+            Fate::Lost { .. } => words.lost,
+            Fate::Held { .. } => words.held,
+            Fate::Open => return None,
+        };
+        let (from, to) = (&arrow.name.from, &arrow.name.to);
+        let message = self.message(arrow);
+        Some(fill(template, &[("message", &message), ("from", from), ("to", to), ("ticks", &arrow.delay_ticks)]))
+    }
+
+    /// Tells what the nodes do in a step, and what follows from that.
+    fn effects(&self, step: usize) -> Vec<String> {
+        let chart = self.chart;
+        let mut sentences: Vec<_> =
+            chart.pins.iter().filter(|pin| pin.step == step).filter_map(|pin| self.command(pin)).collect();
+        for (node, ribbon) in chart.lanes.iter().zip(&chart.ribbons.lanes) {
+            sentences.extend(
+                ribbon.spans.iter().filter(|span| span.step == step).filter_map(|span| self.state(*node, span)),
+            );
+            let insets = || ribbon.insets.iter().filter(|inset| inset.step == step);
+            sentences.extend(insets().filter_map(|inset| self.note(*node, inset)));
+            if insets().any(|inset| inset.entry.is_some()) {
+                sentences.extend(self.log(*node, step));
+            }
+        }
+        sentences.extend(self.sendings(step));
+        for outcome in chart.outcomes.iter().filter(|outcome| outcome.step == step) {
+            let detail = Some(&outcome.detail).filter(|detail| !detail.is_empty());
+            let title = detail.map_or(outcome.title.clone(), |detail| format!("{} ({detail})", outcome.title));
+            sentences.push(if outcome.is_story { title } else { fill(self.words.outcome, &[("title", &title)]) });
+        }
+        sentences
+    }
+
+    /// The ribbon tells of a crash and a restart.
+    fn command(&self, pin: &Pin) -> Option<String> {
+        let words = self.words;
+        Some(match pin.command {
+            _ if pin.is_idle => fill(words.idle_command, &[("name", &pin.words.whole())]),
+            _ if pin.is_grip => return None,
+            Command::Propose { node, .. } => {
+                let template = match node.is_client() {
+                    true => words.requests,
+                    false if pin.words.plain == FlowWords::of(self.chart.lang).propose => words.proposes,
+                    false => words.does,
+                };
+                fill(template, &[("node", &node), ("value", &pin.words.bold), ("state", &pin.words.whole())])
+            }
+            _ => fill(words.command, &[("name", &pin.words.whole())]),
+        })
+    }
+
+    /// Most words on a ribbon are verbs in the present tense. The others need a sentence of their own.
+    fn state(&self, node: NodeId, span: &Span) -> Option<String> {
+        let (words, labels) = (self.words, FlowWords::of(self.chart.lang));
+        let others = [
+            (labels.promised, words.promises),
+            (labels.voted, words.votes),
+            (labels.crashed, words.crashes),
+            (labels.restarted, words.restarts),
+            (labels.term, words.in_term),
+            (labels.candidate, words.stands),
+            (labels.polls, words.polls),
+            (labels.looking, words.looks),
+            (labels.paused, words.is_paused),
+            (labels.wiped, words.is_wiped),
+        ];
+        let own = others.into_iter().find(|(label, _)| self.chart.plainly(label) == span.words.plain);
+        let is_name = node.is_client() || span.step == 0 && !self.chart.has_plain_ribbons;
+        let template = if is_name { words.starts_as } else { own.map_or(words.does, |(_, template)| template) };
+        let state = Some(span.words.whole()).filter(|state| !state.is_empty())?;
+        Some(fill(&self.chart.plainly(template), &[("node", &node), ("state", &state), ("subject", &span.words.bold)]))
+    }
+
+    /// The log tells of a stored entry.
+    fn note(&self, node: NodeId, inset: &Inset) -> Option<String> {
+        let (words, text) = (self.words, inset.words.whole());
+        Some(match inset.kind {
+            InsetKind::Cell => {
+                let struck = inset.entry.as_ref().filter(|entry| entry.state == EntryState::Struck)?;
+                fill(words.loses, &[("node", &node), ("entry", &self.entry(struck))])
+            }
+            InsetKind::Answer => fill(words.answered, &[("node", &node), ("text", &text)]),
+            InsetKind::Watch(client) => fill(words.watches, &[("node", &node), ("client", &client)]),
+            InsetKind::Note | InsetKind::Alarm => fill(words.starts_as, &[("node", &node), ("state", &text)]),
+        })
+    }
+
+    /// Tells a server's log after a step.
+    fn log(&self, node: NodeId, step: usize) -> Option<String> {
+        let (chart, words) = (self.chart, self.words);
+        if node.is_client() || !chart.shows_entries() {
+            return None;
+        }
+        let log = Cluster::at(self.history, chart.events.start + step).log?;
+        let mut cells: Vec<_> = log.slots.iter().filter_map(|slot| slot.servers.get(node.index())).collect();
+        let is_entry = |cell: &&CellView| matches!(cell, CellView::Vote { .. } | CellView::Late { .. });
+        cells.truncate(cells.iter().rposition(is_entry).map_or(0, |last| last + 1));
+        let snapshot = cells.iter().rposition(|cell| matches!(cell, CellView::Snapshot)).map_or(0, |last| last + 1);
+        let first = snapshot.max(cells.len().saturating_sub(MAX_TOLD_ENTRIES));
+        let told = |cell: &&CellView| match is_entry(cell) {
+            true => self.entry(&DrawnEntry::of_cell(chart.protocol, cell, &chart.colors)),
+            false => words.gap.to_owned(),
+        };
+        let entries = cells[first..].iter().map(told).collect::<Vec<_>>().join(words.next_entry);
+        let template = match first > 0 || log.from > 0 {
+            _ if cells.is_empty() => words.has_no_log,
+            true => words.has_long_log,
+            false => words.has_log,
+        };
+        Some(fill(&chart.plainly(template), &[("node", &node), ("entries", &entries)]))
+    }
+
+    fn entry(&self, entry: &DrawnEntry) -> String {
+        let no_op = self.chart.plainly(LogWords::of(self.chart.lang).no_op);
+        self.entry_named(if entry.command.is_empty() { &no_op } else { &entry.command }, &entry.id)
+    }
+
+    fn entry_named(&self, command: &str, id: &str) -> String {
+        let template = if self.chart.protocol.has_terms() { self.words.entry_in_term } else { self.words.entry };
+        match id {
+            "" => command.to_owned(),
+            _ => fill(&self.chart.plainly(template), &[("command", &command), ("id", &id)]),
+        }
+    }
+
+    fn sent_at(&self, step: usize) -> impl Iterator<Item = &Arrow> {
+        self.chart.arrows.iter().filter(move |arrow| arrow.sent == step && arrow.weight != Weight::Routine)
+    }
+
+    fn sendings(&self, step: usize) -> Vec<String> {
+        let sent: Vec<_> =
+            self.sent_at(step).map(|arrow| (arrow.name.from, self.message(arrow), arrow.name.to)).collect();
+        let template = if step == 0 { self.words.under_way } else { self.words.sends };
+        let fan = |fan: &[(NodeId, String, NodeId)]| {
+            let receivers: Vec<_> = fan.iter().map(|(.., to)| *to).collect();
+            let (from, message, _) = &fan[0];
+            fill(template, &[("from", from), ("message", message), ("to", &node_list(self.chart.lang, &receivers))])
+        };
+        sent.chunk_by(|one, other| (one.0, &one.1) == (other.0, &other.1)).map(fan).collect()
+    }
+
+    fn message(&self, arrow: &Arrow) -> String {
+        let length = self.history.message(arrow.id).and_then(|trace| Some(trace.content.entries_after()?.0.length));
+        let template = match arrow.name.label.kind {
+            _ if arrow.chip.is_none() => self.words.message,
+            Kind::RequestVote | Kind::RequestPreVote => self.words.with_length,
+            Kind::Notification => self.words.with_last,
+            _ => self.words.with_entry,
+        };
+        let entry = arrow.chip.as_ref().map(|chip| self.entry_named(self.words.any_entry, &chip.id));
+        let (entry, count) = (entry.unwrap_or_default(), length.unwrap_or_default());
+        fill(&self.chart.plainly(template), &[("title", &arrow.title()), ("entry", &entry), ("count", &count)])
+    }
+}
+
+fn step_of_end(arrow: &Arrow) -> Option<usize> {
+    match arrow.fate {
+        Fate::Delivered(step) | Fate::Lost { step, .. } | Fate::Held { step, .. } => Some(step),
+        Fate::Open => None,
+    }
+}
