@@ -57,11 +57,7 @@ pub(crate) fn reveal(id: &str) {
 pub fn bring_into_view(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         element.scroll_into_view();
-        if let Some(element) = element.dyn_ref::<HtmlElement>() {
-            let options = FocusOptions::new();
-            options.set_prevent_scroll(true);
-            let _ = element.focus_with_options(&options);
-        }
+        focus_in_place(id);
     }
 }
 
@@ -180,6 +176,15 @@ pub fn media_matches(query: &str) -> bool {
     media_query(query).is_some_and(|list| list.matches())
 }
 
+/// Whether the user has asked the browser to download as little as possible.
+pub(crate) fn saves_data() -> bool {
+    let connection = window().and_then(|window| Reflect::get(&window.navigator(), &"connection".into()).ok());
+    connection
+        .filter(JsValue::is_object)
+        .and_then(|it| Reflect::get(&it, &"saveData".into()).ok())
+        .is_some_and(|it| it.is_truthy())
+}
+
 /// Whether the window has room for two columns.
 pub fn is_wide() -> bool {
     media_matches("(min-width: 900px)")
@@ -248,11 +253,23 @@ pub fn call_boot(function: &str, argument: &str) {
 
 /// Focuses the element with this id. An embedded page never takes the focus from its host page.
 pub fn focus(id: &str) {
-    let document = document().filter(|document| !is_embedded() || document.has_focus().unwrap_or_default());
-    let element = document.and_then(|document| document.get_element_by_id(id));
-    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+    if let Some(element) = focusable(id) {
         let _ = element.focus();
     }
+}
+
+/// Like [`focus`], but the page stays where it is.
+pub(crate) fn focus_in_place(id: &str) {
+    if let Some(element) = focusable(id) {
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = element.focus_with_options(&options);
+    }
+}
+
+fn focusable(id: &str) -> Option<HtmlElement> {
+    let document = document().filter(|document| !is_embedded() || document.has_focus().unwrap_or_default())?;
+    document.get_element_by_id(id)?.dyn_into().ok()
 }
 
 /// Focuses the first matching element. Returns whether there is one.

@@ -2,6 +2,7 @@
 
 pub mod announcer;
 mod code_warning;
+pub mod double_tap;
 pub mod dropped;
 pub mod gestures;
 pub mod hand_in;

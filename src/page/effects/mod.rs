@@ -132,7 +132,11 @@ impl RunController {
                 loader::load(parts, move || controller.update(Action::PartsArrived));
             }
             PageEffect::KeepForRescue(link) => platform::call_boot("paxosKeepLink", &link),
-            PageEffect::FocusStage => platform::focus("stage"),
+            // A scroll to the stage would hide the caption above it.
+            PageEffect::FocusStage => {
+                platform::scroll_to_top();
+                platform::focus_in_place("stage");
+            }
             PageEffect::ScrollToTop => platform::scroll_to_top(),
         }
     }

@@ -19,6 +19,7 @@ use super::strip::{has_strip, holds_caption, strip};
 use crate::page::browser::loader;
 use crate::page::browser::platform::{self, Listener};
 use crate::page::controls::announcer::Announcer;
+use crate::page::controls::double_tap::use_double_tap_guard;
 use crate::page::controls::notice::Notices;
 use crate::page::controls::transport::{TransportProps, transport};
 use crate::page::controls::{dropped, verdict};
@@ -30,7 +31,7 @@ use crate::page::state::offer::Place;
 use crate::page::state::parts::PartSet;
 use crate::page::state::route::{CourseScreen, Screen};
 use crate::page::state::workbench::Picture;
-use crate::page::state::{EditorAction, PageState, PauseReason};
+use crate::page::state::{EditorAction, Notice, PageState, PauseReason, SaveProblem};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::site_header::before_header;
 use paxos_presentation::course::Panel;
@@ -49,6 +50,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, classes, component, hook, html,
 pub fn App() -> Html {
     let (controller, page) = use_playground(None);
     use_keyboard(&controller, &page);
+    use_double_tap_guard();
     use_dropped_files(&controller);
     use_site(&controller, &page);
     use_code_beside_its_run(&controller, &page);
@@ -60,7 +62,7 @@ pub fn App() -> Html {
     let has_panels = use_panels(&page, arrangement.why);
     let has_flow = use_part(Part::Flow, arrangement.waits_for_flow);
     use_mark_when_drawn(has_flow || !arrangement.waits_for_flow);
-    use_later_part(Part::Flow);
+    use_later_part(Part::Flow, screen.has_stage());
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
     let flow_or_room = || {
         if has_flow {
@@ -75,7 +77,7 @@ pub fn App() -> Html {
     let is_between = arrangement.picture == Picture::Both;
     let strip_if = |is_here: bool| (has_strip && is_here).then(|| strip(&controller, &page, arrangement));
     use_authors_chain(&controller, &page, None);
-    use_later_part(Part::Panels);
+    use_later_part(Part::Panels, has_strip && page.shown.view.position > 0);
     let class = classes!("app", screen_class(&page), arrangement.classes(), editor.map(|_| "is-writing"));
     html! {
         <div {class} data-digest={regions.digest.clone()}>
@@ -95,6 +97,8 @@ pub fn App() -> Html {
                 {stage(&regions, &page, arrangement, strip_if(!is_between), flow_in(Picture::Flow))}
                 <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang}
                     skips_events={page.stage_scope() == StageScope::Values && screen.narrated().is_some()} />
+            } else {
+                {storage_warning(&controller, &page)}
             }
             {strip_if(is_between)}
             {(*panel).clone()}
@@ -109,6 +113,16 @@ pub fn App() -> Html {
             if page.dialog.is_some() && has_panels {
                 {open_dialog(&controller, &page)}
             }
+        </div>
+    }
+}
+
+/// Of all notices, only this one concerns a screen without a run.
+fn storage_warning(controller: &RunController, page: &PageState) -> Html {
+    let notice = page.notice.clone().filter(|(_, notice)| *notice == Notice::NotKept(SaveProblem::Progress));
+    html! {
+        <div class="document-notice" role="status">
+            if notice.is_some() { <Notices controller={controller.clone()} {notice} lang={page.lang} end={Html::default()} /> }
         </div>
     }
 }

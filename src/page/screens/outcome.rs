@@ -2,7 +2,7 @@
 
 use super::dock::shows_dock;
 use super::flow::can_ask_why;
-use super::regions::has_part;
+use super::regions::{has_part, use_part};
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question, WhyAction};
@@ -116,9 +116,10 @@ fn why_button(controller: &RunController, question: Question, lang: Lang) -> Htm
     html! { <>{" "}<button type="button" class="ask-why" aria-label={words.ask_name} {onclick}>{words.ask}</button></> }
 }
 
-/// Renders the menu that lists the run's outcomes.
+/// Renders the menu that lists the run's outcomes. Its button does not wait for the part `panels`, because it would
+/// then move its neighbours under the user's hand.
 pub fn outcomes_menu(controller: &RunController, page: &PageState) -> Html {
-    if !(has_part(Part::Panels) && can_ask_why(controller, page)) {
+    if !can_ask_why(controller, page) {
         return Html::default();
     }
     let (words, controller) = (ChainLabels::of(page.lang), controller.clone());
@@ -126,17 +127,25 @@ pub fn outcomes_menu(controller: &RunController, page: &PageState) -> Html {
     let face = html! { <><span>{words.ask}</span>{icon(Icon::Down)}</> };
     let panel = MenuPanel::new(move || {
         let outline = Shared::from(controller.read(Session::outline));
-        part::panels(|| html! { <Outcomes controller={controller.clone()} {outline} {is_playing} {lang} /> })
+        html! { <LoadedOutcomes controller={controller.clone()} {outline} {is_playing} {lang} /> }
     });
     html! { <Menu id="outcomes" name={words.outcomes} {face} class="quiet outcomes-button" {panel} /> }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 struct OutcomesProps {
     controller: RunController,
     outline: Shared<Outline>,
     is_playing: bool,
     lang: Lang,
+}
+
+#[component]
+fn LoadedOutcomes(props: &OutcomesProps) -> Html {
+    match use_part(Part::Panels, true) {
+        true => part::panels(|| html! { <Outcomes ..props.clone() /> }),
+        false => html! { <p class="dim">{ChainLabels::of(props.lang).reading}</p> },
+    }
 }
 
 #[component]

@@ -231,12 +231,18 @@ pub fn use_part(part: Part, is_needed: bool) -> bool {
 }
 
 /// Renders again when a part has loaded in the background. Unlike [`use_part`], it shows no progress bar.
+///
+/// With Save-Data, nothing loads in the background, so a part that the screen `has_room_for` is downloaded for it.
 #[hook]
-pub fn use_later_part(part: Part) {
+pub fn use_later_part(part: Part, has_room_for: bool) {
+    let was_loaded = use_part(part, has_room_for && platform::saves_data());
     let render = use_force_update();
     use_effect_with((), move |()| {
         if !has_part(part) {
             loader::load_later(part, move || render.force_update());
+        } else if !was_loaded {
+            // Yew may let the part arrive between a render and its effects.
+            render.force_update();
         }
     });
 }

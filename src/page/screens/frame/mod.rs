@@ -16,6 +16,7 @@ use super::puzzle::puzzle;
 use super::regions::{Regions, use_panel, use_panels, use_part, use_regions};
 use crate::page::browser::platform;
 use crate::page::controls::announcer::Announcer;
+use crate::page::controls::double_tap::use_double_tap_guard;
 use crate::page::controls::host::Host;
 use crate::page::controls::notice::Notices;
 use crate::page::controls::transport::{TransportProps, compact_transport};
@@ -46,6 +47,7 @@ pub struct FrameProps {
 pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let (controller, page) = use_playground(Some(embed));
     use_keyboard(&controller, &page);
+    use_double_tap_guard();
     use_view_warning(embed.show, &page);
     let regions = use_regions(&controller, &page);
     let chosen = use_state_eq(|| embed.show);

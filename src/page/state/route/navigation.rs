@@ -186,6 +186,7 @@ impl AppState {
         if self.page.screen.has_own_address() {
             self.route.entry = TabEntry::default();
             self.store(StoreRequest::PushEntry);
+            self.emit(PageEffect::ScrollToTop);
         }
         self.page.set_screen(Screen::Playground);
     }
