@@ -57,11 +57,21 @@ pub struct Preferences {
     pub scale: f64,
     /// Whether the screen is a touch screen, which makes the controls larger (Chromium only).
     pub touch: bool,
+    /// Whether the system replaces the page's colours, as Windows does for high contrast (Chromium only).
+    pub forced_colors: bool,
 }
 
 impl Default for Preferences {
     fn default() -> Self {
-        Self { size: (1280, 800), dark: false, reduced_motion: false, lang: "en-US".into(), scale: 1.0, touch: false }
+        Self {
+            size: (1280, 800),
+            dark: false,
+            reduced_motion: false,
+            lang: "en-US".into(),
+            scale: 1.0,
+            touch: false,
+            forced_colors: false,
+        }
     }
 }
 
@@ -215,6 +225,7 @@ impl Browser {
             let media = json!({ "features": [
                 { "name": "prefers-color-scheme", "value": if wanted.dark { "dark" } else { "light" } },
                 { "name": "prefers-reduced-motion", "value": if wanted.reduced_motion { "reduce" } else { "no-preference" } },
+                { "name": "forced-colors", "value": if wanted.forced_colors { "active" } else { "none" } },
             ] });
             self.devtools("Emulation.setEmulatedMedia", media).await?;
             self.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": wanted.touch })).await?;

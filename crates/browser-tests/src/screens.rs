@@ -6,11 +6,13 @@ use crate::options::Options;
 use crate::page::Page;
 use crate::server::Site;
 use crate::shot::act;
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 use std::path::Path;
 
 const FOLDER: &str = "target/e2e/screens";
+/// Every screen is also taken in forced colours, at 200% zoom, and on a phone held sideways.
+const READERS_LOOKS: [&str; 3] = ["forced-dark", "zoom", "sideways"];
 
 const LINK: &str = "const [text, moment] = arguments;
     return import('/www/paxos.js').then(({ load }) => load()).then(({ Playground }) => {
@@ -34,31 +36,40 @@ pub async fn run(mut options: Options) -> Result<()> {
     let site = Site::start(Path::new(&folder), "/", 0, true).await?;
     let browsers = Browsers::new(Path::new("target/e2e"))?;
     std::fs::create_dir_all(FOLDER)?;
+    let mut failures = Vec::new();
     for line in include_str!("screens.txt").lines().filter(|line| !line.starts_with('#')) {
         let [name, source, looks, actions] = line.splitn(4, '|').map(str::trim).collect::<Vec<_>>()[..] else {
             bail!("this line needs four columns: {line}");
         };
-        for look in looks.split(' ') {
+        for look in looks.split(' ').chain(READERS_LOOKS.into_iter().filter(|_| looks != "docs")) {
             let file = if look == "docs" { format!("{name}.png") } else { format!("{FOLDER}/{name}-{look}.png") };
             if filter.split(',').any(|text| file.contains(text)) {
                 let page = Page { browser: browsers.start(Engine::Chromium, &preferences(look)).await? };
                 let outcome = take(&page, &site, source, actions, &file).await;
                 page.browser.close().await;
-                outcome.with_context(|| file.clone())?;
+                failures.extend(outcome.err().map(|error| format!("{file}: {error:#}")));
             }
         }
     }
+    ensure!(failures.is_empty(), "{}", failures.join("\n"));
     Ok(())
 }
 
 fn preferences(look: &str) -> Preferences {
+    let (size, scale, touch) = match look.split('-').next() {
+        Some("phone") => ((390, 844), 1.0, true),
+        Some("sideways") => ((750, 340), 1.0, true),
+        Some("zoom") => ((640, 400), 2.0, false),
+        _ => ((1280, 800), 1.0, false),
+    };
     Preferences {
-        size: if look.starts_with("phone") { (390, 844) } else { (1280, 800) },
-        touch: look.starts_with("phone"),
+        size,
+        scale,
+        touch,
+        forced_colors: look.starts_with("forced"),
         dark: look.contains("-dark"),
         lang: if look.contains("-zh") { "zh-CN" } else { "en-US" }.into(),
         reduced_motion: true,
-        ..Preferences::default()
     }
 }
 

@@ -19,7 +19,7 @@ e2e shot [FILE][#LINK] [options]     takes a screenshot of the built page
   --size WxH           of the page (1280x800)
   --scale N            device pixels per CSS pixel (1; Chromium)
   --dark               dark colour scheme            --reduced-motion
-  --touch              a touch screen (Chromium)
+  --touch              a touch screen (Chromium)     --forced-colors (Chromium)
   --lang TAG           the browser's language: en-US (default), zh-CN
   --engine NAME        chromium (default), firefox, webkit
   --axe                runs axe at the end and prints the violations
@@ -58,6 +58,7 @@ pub async fn run(mut options: Options) -> Result<()> {
         lang: options.value("--lang")?.map_or("en-US".into(), |lang| if lang == "zh" { "zh-CN".into() } else { lang }),
         scale: options.parsed("--scale", 1.0)?,
         touch: options.flag("--touch"),
+        forced_colors: options.flag("--forced-colors"),
     };
     let actions = options.value("--actions")?.unwrap_or_default();
     let axe = options.flag("--axe");

@@ -37,6 +37,7 @@ mod posters;
 pub mod practice;
 mod puzzles;
 mod questions;
+mod readers;
 mod recipes;
 mod selection;
 mod settings;
@@ -45,6 +46,7 @@ mod sites;
 mod smoke;
 mod stage;
 mod time;
+mod translation;
 mod tutorials;
 mod verdicts;
 pub mod welcome;
@@ -106,6 +108,8 @@ fn all() -> impl Iterator<Item = &'static Case> {
         offline::CASES,
         access::CASES,
         forced_colors::CASES,
+        readers::CASES,
+        translation::CASES,
         // `./dev test recipes` builds the pages for these.
         if std::env::var_os("E2E_RECIPES").is_some() { recipes::CASES } else { &[] },
     ]

@@ -77,6 +77,9 @@ const FEATURES: &[&str] = &[
     // It works by keyboard and on a phone.
     "keyboard::everything_by_keys",
     "guide::every_panel_is_one_tap_away_on_a_phone",
+    // It works in translation, and without its pictures.
+    "translation::a_translated_page_plays_a_puzzle_a_duel_a_lesson_and_a_card",
+    "readers::a_puzzle_is_read_and_solved_as_text",
 ];
 
 /// The cases that depend most on the engine. They run in Chromium and in Firefox.
@@ -96,6 +99,8 @@ const RELEASE: &[&str] = &[
     "parts::a_frame_offers_to_retry_its_diagram",
     "welcome::choices_work_before_the_app_arrives",
     "parts::an_early_click_waits_while_the_run_goes_on",
+    "readers::the_buttons_of_a_duel_stay_put_while_parts_arrive",
+    "readers::with_save_data_a_duel_ends_with_its_explanation",
     "smoke::a_trap_shows_the_panel",
     // The optimized programs compute what the native one does.
     "data::a_dropped_folder_shows_who_deleted_a_znode",
