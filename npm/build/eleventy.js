@@ -2,7 +2,7 @@
 // The entry point `paxos-playground/eleventy`. eleventy.d.ts documents it.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { FEED_NAME, withStills } from "./feed.js";
+import { isFeed, withStills } from "./feed.js";
 import { replaceFences } from "./fences.js";
 import { FOLDER, withScript, writeHostedFiles } from "./hosted.js";
 import { emptyElement, withPosters } from "./late.js";
@@ -17,8 +17,8 @@ export default function eleventyPaxos(config, options = {}) {
     const { url, outputPath } = this.page;
     if (typeof text !== "string") return text;
     const path = String(url).slice(1);
-    if (url && FEED_NAME.test(String(outputPath))) return withStills(text, { path, pictures });
-    if (!url || !String(outputPath).endsWith(".html")) return withPosters(text);
+    if (url && isFeed(text)) return withStills(text, { path, pictures });
+    if (!url || !String(outputPath).endsWith(".html")) return /\.(htm|xhtml|php)$/.test(String(outputPath)) ? withPosters(text) : text;
     // A relative address works under every `pathPrefix`.
     const root = isErrorPage(path) ? `/${config.pathPrefix ?? ""}/`.replace(/\/+/g, "/") : rootFrom(path);
     return withScript(withPosters(text, pictures.storeFor(path)), root);

@@ -19,40 +19,42 @@ export const FEED_NAME = /\.(xml|rss|atom|json)$/i;
 const XML_ENTRY = /(<(description|summary|content|content:encoded)(?: [^>]*)?(?<!\/)>)([^]*?)(?=<\/\2>)/g;
 /** The groups are the key and the value. */
 const JSON_ENTRY = /("(?:content_html|summary)"\s*:\s*)("(?:\\.|[^"\\])*")/g;
-/** A summary of so many letters may end inside an element's start tag. */
+/** A summary that is cut to a fixed length may end inside an element's start tag. */
 const CUT_TAG = /<paxos-playground[^>]*$/;
+
+const isJsonFeed = (/** @type {string} */ text) => /^\s*\{[^]*"version"\s*:\s*"https:\\?\/\\?\/jsonfeed\.org/.test(text);
+export const isFeed = (/** @type {string} */ text) => isJsonFeed(text) || /^\s*(<[?!][^>]*>\s*)*<(rss|feed|rdf:RDF)[\s>]/.test(text);
 
 /** @param {string} text a feed in XML or JSON; any other file stays as it is @param {Feed} feed */
 export function withStills(text, { path, pictures, isCut = () => false }) {
-  if (!text.includes("paxos")) return text;
+  if (!text.includes("paxos") || !isFeed(text)) return text;
   const self = /<(?:atom:)?link [^>]*rel="self"[^>]*>/.exec(text)?.[0] ?? "";
   const own = (/href="(http[^"]+)"/.exec(self) ?? /"feed_url"\s*:\s*"(http[^"]+)"/.exec(text))?.[1];
-  // A feed reader needs whole addresses.
+  // A feed reader needs absolute addresses.
   const addressOf = own && URL.canParse(own) ? pictures.storeAt(new URL(`./${rootFrom(path)}`, own).href) : dataAddress;
   const language = /(<language>|xml:lang="|"language"\s*:\s*")zh/.test(text) ? "zh" : "en";
 
-  /** @param {import("./html.js").Found} block */
-  const stills = (block) => {
+  /** @param {import("./html.js").Found} block @param {string} html */
+  const stills = (block, html) => {
     try {
       return isCut(block.text) ? "" : toHtml(element("div", {}, ...stillsOf(drawn(block, block.attributes?.[WAITS] ?? language), addressOf)));
     } catch (error) {
-      // The post's page reports a scenario that is wrong, and not merely cut.
-      if (error instanceof Error && "line" in error) return "";
-      throw error;
+      if (!(error instanceof Error && "line" in error)) throw error;
+      // The post's own page reports what is wrong with the scenario.
+      return html.slice(block.node.sourceCodeLocation?.startOffset, block.node.sourceCodeLocation?.endOffset);
     }
   };
   /** @param {string} entry */
   const changed = (entry) => {
     const html = entry.replace(SCRIPT_TAG, "").replace(CUT_TAG, "");
     const blocks = html.includes("paxos") ? figuresIn(parseFragment(html, WITH_PLACES)) : [];
-    return replaced(html, blocks, (index) => stills(blocks[index]));
+    return replaced(html, blocks, (index) => stills(blocks[index], html));
   };
-  return /\.json$/i.test(path) ? inJson(text, changed) : inXml(text, changed);
+  return isJsonFeed(text) ? inJson(text, changed) : inXml(text, changed);
 }
 
 /** @param {string} json @param {(html: string) => string} change */
 function inJson(json, change) {
-  if (!json.includes("jsonfeed.org")) return json;
   return json.replace(JSON_ENTRY, (_, key, value) => key + JSON.stringify(change(JSON.parse(value))));
 }
 

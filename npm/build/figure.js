@@ -116,7 +116,7 @@ function playBlock(block, language, found) {
 }
 
 /**
- * Checks a link whose id no figure has. It is somebody else's, such as `#thm:main`, unless it names one of our captions.
+ * Checks a link whose id no figure has. It is somebody else's, such as `#thm:main`, unless it is a typo of ours.
  * src/bin/paxos-playground/tutorial.rs has the same rule.
  * @param {Link & { id: string, caption: string }} link @param {Figure[]} figures @param {Findings} found
  */
@@ -124,12 +124,13 @@ function checkStrayLink({ href, line, id, caption }, figures, found) {
   const ids = figures.filter((figure) => !missingCaption(figure, caption)).map(({ attributes }) => attributes.id);
   const isNamed = !/^\d+$/.test(caption);
   if (GENERATED_ANCHORS.includes(id) || ids.length === 0) return;
-  if (ids.some((own) => (own ? isTypo(id, own) : isNamed))) found.errors.push([line, `the link “${href}” is broken: no figure has the id “${id}”.`]);
+  if (ids.some((own = "") => isTypo(id, own))) found.errors.push([line, `the link “${href}” is broken: no figure has the id “${id}”.`]);
   else if (isNamed) found.notes.push([line, `the link “${href}” is left alone, because no figure has the id “${id}”.`]);
 }
 
-/** Whether two words differ at most in case, and by one letter or one swap. @param {string[]} words */
+/** Whether two words differ at most in case, and by one letter or one swap. Short words are alike by chance. @param {string[]} words */
 function isTypo(...words) {
+  if (words.some((word) => word.length < 4)) return false;
   const [one, other] = words.map((word) => [...word.toLowerCase()]);
   while (one.length > 0 && one[0] === other[0]) [one, other].forEach((letters) => letters.shift());
   while (one.length > 0 && one.at(-1) === other.at(-1)) [one, other].forEach((letters) => letters.pop());

@@ -2,7 +2,7 @@
 // The entry point `paxos-playground/hexo`. hexo.d.ts documents it.
 //
 // Hexo highlights code blocks before any Markdown renderer sees them. So this plugin first replaces whatever may be a
-// figure with a marker. Only the markers that the renderer turns into elements are figures; one in a comment is none.
+// figure with a marker. Only the markers that the renderer turns into elements are figures.
 import { text as textOfStream } from "node:stream/consumers";
 import { parseFragment } from "parse5";
 import { isFigure } from "../../www/embed/content.js";
@@ -18,8 +18,10 @@ import { Pictures } from "./pictures.js";
 /** @typedef {{ content: string, full_source?: string, lang?: string, layout?: string | false }} Post */
 /** @typedef {import("./figure.js").Block & { markdown: string }} Candidate */
 
-/** The groups are the signs of quotes and lists with the indentation, the fence, the words after it, and the text. */
-const FENCE = /^((?:[ \t]*(?:>|[-*+](?=[ \t])|\d+[.)](?=[ \t])))*[ \t]*)(`{3,}(?!.*`)|~{3,})(.*)\n([^]*?)^[ \t>]*\2[`~]*[ \t]*$/gm;
+/** The groups are the indentation with the markers of quotes and lists, the fence, and the words after it. */
+const OPENING = /^((?:[ \t]*(?:>|[-*+](?=[ \t])|\d+[.)](?=[ \t])))*[ \t]*)(`{3,}(?!.*`)|~{3,})(.*)$/;
+/** Inline code, comments and these tags hide whatever looks like a fence. */
+const OPAQUE = /`[^`\n]+`|<!--[^]*?-->|\{%\s*(?<tag>code(?:block)?|raw)\b[^]*?\{%\s*end\k<tag>\s*%\}/;
 const MARKER = /<div data-paxos-figure="(\d+)"><\/div>/g;
 /** Hexo highlights blocks and cuts excerpts at priority 10, and so do most minifiers. */
 const EARLY = 1;
@@ -50,21 +52,41 @@ export default function hexoPaxos(hexo, options = {}) {
 
 export { hexoPaxos as "module.exports" };
 
+/** Iterates over the fenced blocks of a post. @param {string} source */
+function* fencesIn(source) {
+  const scanner = new RegExp(`${OPENING.source}|${OPAQUE.source}`, "gm");
+  for (let opening; (opening = scanner.exec(source)); ) {
+    const [, lead, fence, words] = opening;
+    if (!fence) continue;
+    // A block ends with its quote at the latest.
+    const [line, margin] = lead.includes(">") ? ["[ \\t]*>.*\\n", "[ \\t>]*"] : [".*\\n", "[ \\t]*"];
+    const rest = Object.assign(new RegExp(`\\n((?:${line})*?)${margin}${fence}+[ \\t]*$`, "my"), { lastIndex: scanner.lastIndex });
+    const lines = rest.exec(source)?.[1];
+    if (lines === undefined) continue;
+    scanner.lastIndex = rest.lastIndex;
+    yield { start: opening.index, end: rest.lastIndex, lead, words, lines };
+  }
+}
+
 /** @param {string} source */
 function withMarkers(source) {
   /** @type {Candidate[]} */
   const candidates = [];
   const lineAt = lineCounter(source);
-  const content = source.replace(FENCE, (markdown, lead, _, words, lines, offset) => {
-    // The further lines of a list's item have spaces in place of its sign.
+  let [content, copied] = ["", 0];
+  for (const { start, end, lead, words, lines } of fencesIn(source)) {
+    // The continuation lines of a list item have spaces in place of its marker.
     const margin = lead.replace(/[^>\s]/g, " ");
     const text = lines.replace(new RegExp(`^${margin.replace(/\s/g, "[ \\t]?")}`, "gm"), "");
-    // Without the comment's end, the rest of the post would disappear.
-    if (!isFigure(text, /^paxos(?![\w-])/.test(words.trim())) || /^[ \t]*-->/m.test(text)) return markdown;
-    candidates.push({ text, line: lineAt(offset) + 1, attributes: fenceAttributes(words), markdown });
-    return `${lead}<div data-paxos-figure="${candidates.length - 1}"></div>\n${margin}`;
-  });
-  return { content, candidates };
+    if (!isFigure(text, /^paxos(?![\w-])/.test(words.trim()))) continue;
+    // Hexo takes a fence at any indentation. Outside a list, that would turn the marker into code.
+    const isInList = /^([-*+]|\d+[.)])\s/.test(source.slice(0, start).match(/^\S.*/gm)?.at(-1) ?? "");
+    const marker = `<div data-paxos-figure="${candidates.length}"></div>\n`;
+    content += source.slice(copied, start) + (lead.trim() || isInList ? lead + marker + margin : marker);
+    copied = end;
+    candidates.push({ text, line: lineAt(start) + 1, attributes: fenceAttributes(words), markdown: source.slice(start, end) });
+  }
+  return { content: content + source.slice(copied), candidates };
 }
 
 /**

@@ -17,7 +17,7 @@ export function emptyElement({ attributes, block }, language) {
 /** @param {string} page @param {import("./pictures.js").Store} [addressOf] */
 export function withPosters(page, addressOf) {
   if (!page.includes(WAITS)) return page;
-  const found = figuresIn(parse(page, WITH_PLACES)).filter(({ attributes }) => attributes?.[WAITS]);
+  const found = figuresIn(parse(page, WITH_PLACES)).filter(({ attributes }) => /^[\w-]+$/.test(attributes?.[WAITS] ?? ""));
   return replaced(page, found, (index) => {
     const { [WAITS]: language, ...attributes } = found[index].attributes ?? {};
     return toHtml(markupOf(drawn({ ...found[index], attributes }, language), { isFirst: index === 0, addressOf, isInPage: true }));

@@ -21,8 +21,8 @@ const withoutSpaces = (/** @type {string} */ text) => text.replace(/\s/g, "");
 class Site {
   #folder;
   #strict;
-  /** The scenarios of all pages, without their spaces. @type {Set<string>} */
-  #scenarios = new Set();
+  /** The scenarios of each page, without their spaces. @type {Map<string, string[]>} */
+  #scenarios = new Map();
   pictures = new Pictures();
   count = 0;
 
@@ -47,15 +47,20 @@ class Site {
     return undefined;
   }
 
-  /** @param {string} html */
-  noteScenarios(html) {
-    for (const { text } of figuresIn(parse(html))) this.#scenarios.add(withoutSpaces(text));
+  /** @param {string} html @param {string} file */
+  noteScenarios(html, file) {
+    this.#scenarios.set(file, figuresIn(parse(html)).map(({ text }) => withoutSpaces(text)));
   }
 
-  /** Whether a block is only the start of one that some page has in full. @param {string} text */
-  #isStart(text) {
-    const [own, start] = [withoutSpaces(text), withoutSpaces(text).replace(ELLIPSIS, "")];
-    return [...this.#scenarios].some((whole) => whole.length > own.length && whole.startsWith(start));
+  /** Whether a block is only the start of one that another page has in full. @param {string} text @param {string} file */
+  #isCut(text, file) {
+    const own = withoutSpaces(text);
+    const start = own.replace(ELLIPSIS, "");
+    const continues = (/** @type {string} */ whole) => whole.length > own.length && whole.startsWith(start);
+    const pages = [...this.#scenarios.values()];
+    // A tutorial may grow one scenario step by step.
+    const isStep = pages.some((all) => all.includes(own) && (start === own || all.some((it) => continues(it) && !ELLIPSIS.test(it))));
+    return !isStep && [...this.#scenarios].some(([other, all]) => other !== file && all.some(continues));
   }
 
   /** @param {string} html @param {string} file */
@@ -66,7 +71,7 @@ class Site {
     const links = nodes.map((node) => ({ href: attributesOf(node).href ?? "", line: node.sourceCodeLocation?.startLine ?? 1 }));
     const language = nodes.some((node) => node.nodeName === "html" && attributesOf(node).lang?.startsWith("zh")) ? "zh" : "en";
     // A home page shows several posts, or only their beginnings. The figures of one post share a parent.
-    const whole = found.filter(({ text }) => !(ELLIPSIS.test(text.trim()) && this.#isStart(text)));
+    const whole = found.filter(({ text }) => !this.#isCut(text, file));
     const blocks = whole.map((block) => ({ ...block, post: block.node.parentNode }));
     const isExcerpt = whole.length < found.length || nodes.filter(({ nodeName }) => nodeName === "article").length > 1;
     const figures = play({ file, source: html, language, blocks, links, isExcerpt, strict: this.#strict });
@@ -80,7 +85,7 @@ class Site {
 
   /** @param {string} text @param {string} file */
   feed(text, file) {
-    const isCut = (/** @type {string} */ block) => (ELLIPSIS.test(block.trim()) || !this.#scenarios.has(withoutSpaces(block))) && this.#isStart(block);
+    const isCut = (/** @type {string} */ block) => this.#isCut(block, file);
     return withStills(text, { path: this.#pathOf(file), pictures: this.pictures, isCut });
   }
 }
@@ -109,7 +114,7 @@ export function writePosters(folder, strict) {
       }
     }
   };
-  visit(files.filter((name) => PAGE_NAME.test(name)), (_, text) => site.noteScenarios(text));
+  visit(files.filter((name) => PAGE_NAME.test(name)), (file, text) => site.noteScenarios(text, file));
   visit(files, (file, text, encode) => {
     const changed = PAGE_NAME.test(file) ? site.page(text, file) : site.feed(text, file);
     if (changed !== text) writeFileSync(file, encode(changed));

@@ -33,6 +33,7 @@ function linksAndWords() {
   const render = (/** @type {string} */ text) => markdownIt().use(markdownItPaxos, { strict: true }).render(text);
   assert.equal(textOf(render(POST)), "Text. 1 Blue is chosen. So blue .");
   for (const foreign of ["#thm:main", "#thm:1", "#choices:main"]) render(`${POST}[x](${foreign})`);
+  render(`${BLOCK.replace("id=choice", "id=ex1")}\n[x](#ex:1)`);
   render(`${POST}[x](#choice:main) {#choice:main}`);
   for (const typo of ["#choise:done", "#chocie:1", "#Choice:done"]) assert.throws(() => render(`${POST}[x](${typo})`), /no figure has the id/);
 }
@@ -41,7 +42,7 @@ function sizes() {
   const raft = "paxos 1\nprotocol raft\nlatency 20\ntimeout 4000\nhide heartbeats\nfire n1 election\n";
   const story = 'at 200 propose c1 "x=1"\nat 260 caption one "One"\nat 300 crash n1\nfire n3 election\nat 450 caption two "Two"\n';
   const puzzle = 'at 200 ask "Lose x=1." drops 2\npropose c1 "x=1"\nat 300 fire n3 election\nat 450 expect n3 log "1 2"\n';
-  for (const [body, kilobytes] of /** @type {const} */ ([[`# embed: pin\n${story}`, 55], [`# embed: show=flow\n${story}`, 125], [`# embed: height=600\n${puzzle}`, 80]])) {
+  for (const [body, kilobytes] of /** @type {const} */ ([[`# embed: pin\n${story}`, 55], [`# embed: show=flow\n${story}`, 110], [`# embed: height=600\n${puzzle}`, 80]])) {
     const { length } = markdownIt().use(markdownItPaxos).render(`~~~paxos\n${raft}${body}~~~`);
     assert(length < kilobytes * 1000, `${length} bytes for:\n${body}`);
   }
@@ -49,11 +50,14 @@ function sizes() {
 
 function rspress() {
   /** @type {string[]} */
-  const anchors = [];
-  const checker = () => (/** @type {any} */ tree) => void anchors.push(...tree.children.filter((/** @type {any} */ it) => it.type === "heading").map((/** @type {any} */ it) => it.children[0].value));
-  const page = createProcessor({ format: "md", remarkPlugins: [checker, remarkPaxos] }).data("pageMeta", {}).processSync(POST);
-  assert.deepEqual(anchors, ["{#choice}", "{#choice:1}", "{#choice:done}"]);
-  assert.doesNotMatch(String(page), /h6/);
+  const checked = [];
+  const checker = () => (/** @type {any} */ tree) => void checked.push(...tree.children.at(-1).children.flatMap((/** @type {any} */ it) => it.url ?? []));
+  const links = ["#choice:done", "other.md#choice:1", "other#choice:none", "#thm:main"];
+  writeFileSync("other.md", POST);
+  const value = `${BLOCK}\n${links.map((link) => `[a](${link})`).join(" ")}`;
+  const page = createProcessor({ format: "md", remarkPlugins: [checker, remarkPaxos] }).data("pageMeta", {}).processSync({ value, path: "page.md" });
+  assert.deepEqual(checked, ["#", "other.md", "other#choice:none", "#thm:main"]);
+  for (const link of links) assert(String(page).includes(`href: "${link}"`), link);
 }
 
 function mdsvex() {
@@ -85,7 +89,11 @@ async function hexo() {
     assert(decoded(html).includes(`scenario="${SCENARIO}"`), html);
   }
   const wrong = BLOCK.replace('chosen "blue"', 'chosen "green"');
-  for (const hidden of [`<!--\n${wrong}-->`, `<!-- A draft:\n\n${wrong}\n-->`, `~~~~markdown\n${wrong}~~~~`]) assert.doesNotMatch(render(hidden), /paxos-(playground|figure)/);
+  for (const hidden of [`<!--\n${wrong}-->`, `<!-- A draft:\n\n${wrong}\n-->`, `~~~~markdown\n${wrong}~~~~`, `{% codeblock %}\n${wrong}{% endcodeblock %}`]) assert.doesNotMatch(render(hidden), /paxos-(playground|figure)/);
+  for (const before of ["> ~~~js\n> f()\n\n", `<!-- ${wrong.trim()} -->\n\n`, "A `<!--` opens it.\n\n"]) {
+    assert.match(render(`${before}${BLOCK}\n<!-- more -->`), /<paxos-playground/, before);
+  }
+  assert.match(render(`Text.\n\n${inside("    ")}`), /<paxos-playground/);
   assert.throws(() => render(`${POST}\n<!-- [a](#choice:old) -->\n[b](#choice:none)`), /Markdown:15: .*“none”/);
 
   assert.equal(textOf(render(POST)), "Text. So blue .");
@@ -109,6 +117,8 @@ async function eleventy() {
   assert.match(written("/404.html", content), /src="\/blog\/paxos-playground\/www\/blocks\.js"[^]*src="data:/);
   // Eleventy's plugin for feeds transforms each post first.
   assertOnlyStills(written("/atom.xml", feedOf(written("/post/", content))));
+  const index = `const posts = ${JSON.stringify([content])};`;
+  assert.equal(written("/search.js", index), index);
   rmSync("_site", { recursive: true, force: true });
   mkdirSync("_site");
   for (const outputMode of ["json", "fs"]) {
@@ -125,8 +135,9 @@ function summariesThatEndInsideABlock() {
   const cuts = ["id=cho", "&quot;blue&quot;", "Blue is"].map((end) => `${whole.slice(0, whole.indexOf(end) + end.length)} …</code></pre>`);
   writeFileSync("site/index.html", cuts.join(""));
   writeFileSync("site/atom.xml", cuts.map(feedOf).join(""));
+  writeFileSync("site/steps.html", markdownIt().render(["# and so on …\n", "# and so on\nrun 100\n"].map((end) => `~~~\npaxos 1\nnodes 5\n${end}~~~\n`).join("")));
   const { stdout, stderr } = spawnSync(process.execPath, ["node_modules/paxos-playground/command.js", "posters", "site"], { encoding: "utf8" });
-  assert.equal(stdout, "Added 1 poster.\n", stderr);
+  assert.equal(stdout, "Added 3 posters.\n", stderr);
   assert.equal(textOf(readFileSync("site/index.html", "utf8")), "Text. … Text. … Text. …");
   assert.equal(textOf(decoded(readFileSync("site/atom.xml", "utf8"))), "Text. Text. Text.");
 }

@@ -80,8 +80,6 @@ function anchorOf(hash) {
 function targetOf(hash, link) {
   const text = anchorOf(hash);
   const element = document.getElementById(text);
-  // The page has an anchor of its own with this name.
-  if (element && !element.closest("paxos-playground")) return undefined;
   /** @param {string} sign */
   const after = (sign) => {
     const named = [...figures].filter(({ id }) => id && text.startsWith(id + sign)).toSorted((one, other) => other.id.length - one.id.length);
@@ -92,7 +90,10 @@ function targetOf(hash, link) {
   };
   // Tools that turn every fragment into a slug replace the colon.
   const slug = element ? undefined : after("-");
-  return after(":") ?? (slug?.figure.hasCaption(slug.caption) ? slug : undefined);
+  const exact = after(":");
+  // The page may have an anchor of its own with this name. An empty one may only be there to satisfy a check of links.
+  const isForeign = element && !element.closest("paxos-playground") && (element.hasChildNodes() || !exact?.figure.hasCaption(exact.caption));
+  return (isForeign ? undefined : exact) ?? (slug?.figure.hasCaption(slug.caption) ? slug : undefined);
 }
 
 /** @param {unknown} link */

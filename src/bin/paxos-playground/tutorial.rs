@@ -129,7 +129,7 @@ impl Tutorial {
         Self::read(source?)?.reference_problem(id, caption, &note)
     }
 
-    /// A link whose id no figure has is somebody else's, such as `#thm:main`, unless it names one of our captions.
+    /// A link whose id no figure has is somebody else's, such as `#thm:main`, unless it is a typo of ours.
     /// `note` is for one that may be either. npm/build/figure.js has the same rule.
     fn reference_problem(&self, id: &str, caption: &str, note: &dyn Fn()) -> Option<String> {
         let is_defined = |before: &&str| self.text.contains(&format!("{before}{id}:{caption}"));
@@ -146,15 +146,12 @@ impl Tutorial {
             return None;
         }
         let is_named = caption.parse::<usize>().is_err();
-        if !meant.iter().any(|(figure, _)| figure.options.get("id").map_or(is_named, |own| is_typo(id, own))) {
+        if !meant.iter().any(|(figure, _)| figure.options.get("id").is_some_and(|own| is_typo(id, own))) {
             is_named.then(note);
             return None;
         }
         let ids: Vec<_> = self.figures.iter().filter_map(|(figure, _)| figure.options.get("id")).collect();
-        Some(match ids[..] {
-            [] => format!("no figure has an id. Add “# embed: id={id}” to the block."),
-            _ => format!("no figure has the id “{id}”. The ids are: {}.", first_few(&ids)),
-        })
+        Some(format!("no figure has the id “{id}”. The ids are: {}.", first_few(&ids)))
     }
 
     fn missing_caption(&self, figure: &Figure, scenario: Option<&Scenario>, caption: &str) -> Option<String> {
@@ -176,8 +173,11 @@ impl Tutorial {
     }
 }
 
-/// Whether two words differ at most in case, and by one letter or one swap.
+/// Whether two words differ at most in case, and by one letter or one swap. Short words are alike by chance.
 fn is_typo(one: &str, other: &str) -> bool {
+    if one.len().min(other.len()) < 4 {
+        return false;
+    }
     let [one, other] = [one, other].map(|word| word.to_lowercase().chars().collect::<Vec<_>>());
     let start = one.iter().zip(&other).take_while(|(one, other)| one == other).count();
     let (one, other) = (&one[start..], &other[start..]);
