@@ -42,7 +42,7 @@ const late = () => new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISE
 
 // ----- the stored builds
 
-/** Whether the storage has left a question unanswered. Nobody waits for it again until it answers one. */
+/** Whether a lookup has timed out. Later ones get no head start over the network until one completes. */
 let isStorageSilent = false;
 
 /** Gives nothing if the storage takes too long. @template T @param {Promise<T>} answer @returns {Promise<T | undefined>} */
@@ -133,13 +133,20 @@ const buildOnHost = shared(async () => buildOf(await (await fetch(home, { cache:
  * @param {Request} request @param {string} file @param {string} id */
 async function respondFromBuild(request, file, id) {
   const answer = storedCopy(file, id);
-  const stored = await ifInTime(answer);
-  if (stored) return stored;
+  return (await ifInTime(answer)) ?? firstUsable(answer, fetchFromBuild(request, file, id));
+}
+
+/** @param {Request} request @param {string} file @param {string} id */
+async function fetchFromBuild(request, file, id) {
   // Ask first. Unread responses would use up the connections that this question needs.
   const current = FILES.includes(file) && (await buildOnHost());
-  // Without a network, a slow storage is still the only source.
-  const lastResort = async () => (await answer) ?? Response.error();
-  return current && current !== id ? Response.error() : fetch(request).catch(lastResort);
+  return current && current !== id ? Response.error() : fetch(request);
+}
+
+/** A slow storage may still have what the host lacks. @param {Promise<Response | undefined>} stored @param {Promise<Response>} fetched */
+function firstUsable(stored, fetched) {
+  const usable = (/** @type {Response | undefined} */ it) => (it && it.type !== "error" && !isOutage(it) ? it : Promise.reject(it));
+  return Promise.any([stored.then(usable), fetched.then(usable)]).catch(() => fetched);
 }
 
 /** Answers with what the host has now, unless it is down or slow. @param {Request} request @param {string} file */
@@ -149,7 +156,7 @@ async function respondWithNewest(request, file) {
   const response = await Promise.race([fetched.catch(() => {}), late()]);
   if (response && !isOutage(response)) return response;
   const answer = newestCopy(file);
-  return (await ifInTime(answer)) ?? fetched.catch(async () => (await answer) ?? Response.error());
+  return (await ifInTime(answer)) ?? firstUsable(answer, fetched);
 }
 
 /** @param {string} file */

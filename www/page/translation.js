@@ -7,8 +7,11 @@
 export const paxosDom = (() => {
   /** These hold code, values or users' data. */
   const VERBATIM = "code, pre, kbd, .value, [data-value] > tspan, .znode-path, .console-lines, .console-candidates, .files-path, .files-name, .files-value, .files-data";
-  /** A server, a client or a ballot; a quoted value, a write or a path; and the two values that our own runs propose. */
-  const NAME = /\b(?:\d+\.)?[nc]\d+\b|“[!-~]+”|\b\w+=\w+|(?<![\w/])\/\w[\w/-]*|\b(?:[Bb]lue|[Gg]reen)\b/;
+  /**
+   * A server, a client or a ballot; a quoted value, a write or a path; and the values that our own runs propose.
+   * A quoted word with a capital names a button, and must be translated with it.
+   */
+  const NAME = /\b(?:\d+\.)?[nc]\d+\b|“[a-z\d/][!-~]*”|\b\w+=\w+|(?<![\w/])\/\w[\w/-]*|\b(?:[Bb]lue|[Gg]reen|[Rr]ed)\b/;
   const [ONLY_NAME, AROUND_NAMES] = [new RegExp(`^(?:${NAME.source})$`), new RegExp(`(${NAME.source})`)];
 
   /** The children that Yew has given to each element with text. @type {WeakMap<Node, Node[]>} */
@@ -66,15 +69,29 @@ export const paxosDom = (() => {
     }
   }
 
-  /** Undoes what a translator has done to an element. It may also have replaced the element with a copy. @param {Element} parent */
-  function restore(parent) {
-    const outer = parentOf.get(parent);
-    if (outer && !parent.isConnected) restore(outer);
-    const children = childrenOf.get(parent);
-    const found = parent.childNodes;
-    if (!children || (children.length === found.length && children.every((child, index) => shown(child) === found[index]))) return;
-    noticeTranslator();
-    rebuild(parent);
+  /** @param {Element} parent */
+  function isUntouched(parent) {
+    const [children, found] = [childrenOf.get(parent), parent.childNodes];
+    const isSame = (/** @type {Node} */ child, /** @type {number} */ index) => child === found[index] && child.nodeValue === (textOf.get(child) ?? child.nodeValue);
+    return !children || (children.length === found.length && children.every(isSame));
+  }
+
+  /**
+   * Changes the children of an element that has text. `record` changes our list, and `apply` an untranslated page.
+   * @param {Element} parent @param {(children: Node[]) => void} record @param {() => void} apply
+   */
+  function change(parent, record, apply) {
+    const isDirect = !isTranslated && isUntouched(parent);
+    record(childrenOf.get(parent) ?? []);
+    markIfVerbatim(parent);
+    if (isDirect) apply();
+    else {
+      noticeTranslator();
+      rebuild(parent);
+    }
+    // A translator may have replaced an element around this one with a copy.
+    const owner = parent.isConnected ? undefined : parentOf.get(parent.getRootNode());
+    if (owner) change(owner, () => {}, () => {});
   }
 
   /** Splitting texts at their names would cost every reader time, so it waits for a translator. */
@@ -105,49 +122,44 @@ export const paxosDom = (() => {
 
   /** @param {Element} parent @param {Node} node @param {Node | null} next */
   function insertBefore(parent, node, next) {
-    restore(parent);
-    const isText = node instanceof Text;
-    if (isText && !childrenOf.has(parent)) {
+    if (node instanceof Text && !textOf.has(node)) textOf.set(node, node.data);
+    if (node instanceof Text && !childrenOf.has(parent)) {
       childrenOf.set(parent, [...parent.childNodes]);
       for (const child of parent.childNodes) parentOf.set(child, parent);
     }
-    if (isText && !textOf.has(node)) textOf.set(node, node.data);
-    forget(node);
-    const children = childrenOf.get(parent);
-    if (children) {
+    const apply = () => {
+      // A translator may have wrapped the element that comes next.
+      let place = next;
+      while (place && place.parentNode !== parent) place = place.parentNode;
+      parent.insertBefore(node, place);
+    };
+    const record = (/** @type {Node[]} */ children) => {
+      forget(node);
       const index = next ? children.indexOf(next) : -1;
       children.splice(index < 0 ? children.length : index, 0, node);
       parentOf.set(node, parent);
+    };
+    if (childrenOf.has(parent)) change(parent, record, apply);
+    else {
+      forget(node);
+      apply();
     }
-    if (isText) markIfVerbatim(parent);
-    if (isText && isTranslated && !copies.has(node)) copies.set(node, markedCopy(node.data, parent));
-    // A translator may have wrapped an element of a parent without text.
-    let place = /** @type {Node | null} */ (next && shown(next));
-    while (place && place.parentNode !== parent) place = place.parentNode;
-    parent.insertBefore(shown(node), place);
     return node;
   }
 
-  /** @param {Element} parent @param {Node} node */
+  /** @param {Element} parent @param {ChildNode} node */
   function removeChild(parent, node) {
-    restore(parent);
-    forget(node);
-    shown(node).remove();
+    if (childrenOf.has(parent)) change(parent, () => forget(node), () => node.remove());
+    else node.remove();
     return node;
   }
 
   /** @param {Node} node @param {string} text */
   function setText(node, text) {
     const parent = parentOf.get(node);
-    textOf.set(node, text);
-    node.nodeValue = text;
-    if (!parent) return;
-    markIfVerbatim(parent);
-    restore(parent);
-    if (!isTranslated) return;
-    const copy = markedCopy(text, parent);
-    shown(node).replaceWith(copy);
-    copies.set(node, copy);
+    const apply = () => void (node.nodeValue = text);
+    if (parent) change(parent, () => textOf.set(node, text), apply);
+    else apply();
   }
 
   return { insertBefore, removeChild, setText };

@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     a_translated_page_plays_a_puzzle_a_duel_a_lesson_and_a_card,
+    a_translator_that_writes_into_nodes_leaves_no_stale_words,
     the_translated_viewer_opens_its_example,
     a_translator_leaves_a_figures_scenario_alone,
 ];
@@ -75,6 +76,23 @@ async fn a_translated_page_plays_a_puzzle_a_duel_a_lesson_and_a_card(fixture: Fi
     reads(&page, "A restart cancels a promise.", "Check").await?;
     page.click("button", containing("Next")).await?;
     reads(&page, "Check", "A restart cancels a promise.").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+/// Firefox's translator keeps the nodes, but may put a whole sentence into the first one.
+async fn a_translator_that_writes_into_nodes_leaves_no_stale_words(fixture: Fixture) -> Result<()> {
+    let page = fixture.blank(&Preferences::default()).await?;
+    page.goto(&fixture.site.url("index.html#course/puzzle-green-wins/n2-n3-promise")).await?;
+    page.says("Not yet.").await?;
+    let merge =
+        "const texts = [...document.querySelector('.board-edits').childNodes].filter((it) => it instanceof Text);
+        texts.forEach((text) => (text.data = ''));
+        texts.at(-1).data = 'Du hast das Versprechen verworfen.'";
+    page.script(merge, vec![]).await?;
+    crate::menus::choose_setting(&page, "简体中文").await?;
+    let is_current = "const { textContent } = document.querySelector('.board-edits');
+        return textContent.includes('丢弃') && !textContent.includes('Du hast')";
+    page.until("the sentence is whole and current", is_current).await?;
     fixture.expect_no_errors(&page).await
 }
 
