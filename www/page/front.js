@@ -34,7 +34,7 @@
     clearTimeout(timer);
     shown()?.classList.remove("is-sweeping");
     focus(".primary");
-    // In a low window, the verdict lies below the picture.
+    // In a short window, the verdict lies below the picture.
     shown()?.querySelector(".board-foot")?.scrollIntoView({ block: "nearest" });
   }
 

@@ -13,7 +13,7 @@ use paxos_presentation::explain::tries::Report;
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::course::PlaceWords;
 use paxos_presentation::i18n::fill::fill;
-use paxos_presentation::i18n::narration::NarrationWords;
+use paxos_presentation::i18n::narration::{NarrationWords, ReaderWords};
 use paxos_presentation::i18n::puzzles::{self, FrontWords, PuzzleLabels};
 use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::edits::Edit;
@@ -160,7 +160,7 @@ impl<'a> Board<'a> {
             Some(format!("<ol class=\"in-{}\" tabindex=\"0\">{steps}</ol>", lang.pick("en", "zh")))
         };
         let lists: String = Lang::ALL.into_iter().filter_map(list).collect();
-        let title = label(|lang| NarrationWords::of(lang).title);
+        let title = label(|lang| ReaderWords::of(lang).title);
         format!("<details class=\"run-text\"><summary>{title}</summary>{lists}</details>")
     }
 
@@ -271,7 +271,7 @@ impl<'a> Board<'a> {
         let hint = |is_plain| both(|lang| with_names(&puzzles::hint(lang, self.solution, is_plain)));
         let words = format!(
             "<span class=\"no-hint visually-hidden\">{}</span><strong class=\"no-hint\" aria-hidden=\"true\"><span class=\"if-mouse\">{}</span><span class=\"if-finger\">{}</span></strong><strong class=\"first-hint\">{}</strong><strong class=\"second-hint\">{}</strong>",
-            label(|lang| NarrationWords::of(lang).instruction),
+            label(|lang| ReaderWords::of(lang).instruction),
             label(|lang| FrontWords::of(lang).click),
             label(|lang| FrontWords::of(lang).tap),
             hint(false),

@@ -33,7 +33,7 @@ fn the_first_puzzle_is_told_in_its_plain_words() {
         "145 n2 gets “any vote?” from n3. n2 sends “yes, blue” to n3.",
         "175 n3 gets “yes, blue” from n2. n3 gives in: blue. n3 sends “vote blue” to n2.",
         "205 n2 gets “vote blue” from n3.",
-        "215 Nothing later is told.",
+        "215 The account ends here.",
     ];
     assert_eq!(lines(PUZZLES[0].text(), |_| ()), expected);
 }

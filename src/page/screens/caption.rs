@@ -10,6 +10,7 @@ use crate::page::panels::protocol::PageHooks;
 use crate::page::state::{Departure, DisplayedRun, PageState, PauseReason};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::markup::authored_with_values;
+use crate::page::widgets::parts::has_part;
 use paxos_presentation::i18n::comparison::both_runs;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::guide::GuideWords;
@@ -29,7 +30,7 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
     }
     let inquiry = super::outcome::inquiry(controller, page);
     let offer = page.offer();
-    let is_live = page.shown.facts.is_live && offer.shows_live_row && super::regions::has_part(Part::Flow);
+    let is_live = page.shown.facts.is_live && offer.shows_live_row && has_part(Part::Flow);
     if let Some(text) = inquiry {
         return match is_live {
             true => part::flow(|| super::live::live_row(controller, page, Some(text))),

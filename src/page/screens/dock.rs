@@ -2,7 +2,6 @@
 
 use super::flow::can_ask_why;
 use super::outcome::title;
-use super::regions::has_part;
 use crate::page::browser::platform;
 use crate::page::effects::RunController;
 use crate::page::panels::stage::figure::render_inline;
@@ -11,6 +10,7 @@ use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::measure::use_size;
+use crate::page::widgets::parts::has_part;
 use crate::page::widgets::values::colored;
 use paxos_presentation::drawing::logs::{
     MAX_SERVERS_IN_COLUMN, MIN_LEVEL_STRIP_WIDTH, SMALL_LOGS_WIDTH, StepLogs, legend,

@@ -1,7 +1,6 @@
 //! Connects the flow to the open run: how much of it may show, and what the user's gestures do to it.
 
 use super::comparison::inspected_run;
-use super::regions::use_part;
 use super::regions::{Regions, run_name};
 use crate::page::effects::RunController;
 use crate::page::panels::flow::{FlowPicture, FlowRun, Request};
@@ -14,6 +13,7 @@ use crate::page::state::route::CourseScreen;
 use crate::page::state::run::ExerciseAction;
 use crate::page::state::why::Question;
 use crate::page::state::{DisplayedRun, PageState, WorkbenchAction};
+use crate::page::widgets::parts::use_part;
 use paxos_engine::node::Value;
 use paxos_engine::sim::{Command, Moment};
 use paxos_presentation::explain::story_labels;

@@ -2,13 +2,13 @@
 
 use super::dock::shows_dock;
 use super::flow::can_ask_why;
-use super::regions::{has_part, use_part};
 use crate::page::effects::RunController;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, Question, WhyAction};
 use crate::page::state::{MAX_SHORT_RUN_EVENTS, PageState, WorkbenchAction};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
+use crate::page::widgets::parts::{has_part, use_part};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
 use paxos_presentation::course::lesson_number;

@@ -5,7 +5,7 @@ use super::exercise::{ExercisePanel, replaces_caption};
 use super::guide::{self, Candidates};
 use super::header::{HeaderProps, history_button, history_menu};
 use super::tools_menu::tools_menu;
-use crate::page::browser::{loader, platform};
+use crate::page::browser::platform;
 use crate::page::controls::gestures::Gestures;
 use crate::page::controls::lab::lab_chips;
 use crate::page::controls::transport::{TransportProps, time_buttons};
@@ -19,12 +19,12 @@ use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::WorkbenchAction;
 use crate::page::state::model::Tool;
 use crate::page::state::model::{CommandValidator, Selection};
-use crate::page::state::parts::PartSet;
 use crate::page::state::route::Screen;
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::glossary::TermTip;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::parts::{has_part, use_part};
 use paxos_engine::node::Quorums;
 use paxos_engine::sim::{Command, digest_text};
 use paxos_presentation::i18n::Lang;
@@ -34,8 +34,7 @@ use paxos_presentation::i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part::{self, Part};
 use std::rc::Rc;
 use yew::{
-    AttrValue, Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_force_update, use_memo,
-    use_mut_ref,
+    AttrValue, Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref,
 };
 
 /// What every region needs. The callbacks never change, so they never cause a render.
@@ -184,11 +183,6 @@ pub fn selection_on_stage(page: &PageState) -> Option<Selection> {
     page.selection.clone().filter(|_| has_part(Part::Panels))
 }
 
-/// Whether this part of the program has arrived.
-pub fn has_part(part: Part) -> bool {
-    loader::loaded().has(part)
-}
-
 #[hook]
 fn use_look_ahead(controller: &RunController, history_version: u32) {
     let controller = controller.clone();
@@ -215,36 +209,6 @@ fn use_debounced_run(shown: &Rc<DisplayedRun>) -> Rc<DisplayedRun> {
         debounced.replace(shown.clone());
     }
     debounced.borrow().clone()
-}
-
-/// Downloads a part once it is needed. Returns whether it has arrived.
-#[hook]
-pub fn use_part(part: Part, is_needed: bool) -> bool {
-    let is_loaded = has_part(part);
-    let render = use_force_update();
-    use_effect_with(is_needed && !is_loaded, move |is_missing| {
-        if *is_missing {
-            loader::load(PartSet::of([part]), move || render.force_update());
-        }
-    });
-    is_loaded
-}
-
-/// Renders again when a part has loaded in the background. Unlike [`use_part`], it shows no progress bar.
-///
-/// With Save-Data, nothing loads in the background, so a part that the screen `has_room_for` is downloaded for it.
-#[hook]
-pub fn use_later_part(part: Part, has_room_for: bool) {
-    let was_loaded = use_part(part, has_room_for && platform::saves_data());
-    let render = use_force_update();
-    use_effect_with((), move |()| {
-        if !has_part(part) {
-            loader::load_later(part, move || render.force_update());
-        } else if !was_loaded {
-            // Yew may let the part arrive between a render and its effects.
-            render.force_update();
-        }
-    });
 }
 
 /// A dialog and a selection's menu need the part `panels` too.

@@ -6,6 +6,7 @@ pub mod icons;
 pub mod markup;
 pub mod measure;
 pub mod menu;
+pub(crate) mod parts;
 pub(crate) mod segments;
 pub mod site_header;
 pub mod slices;

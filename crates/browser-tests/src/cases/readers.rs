@@ -1,4 +1,4 @@
-//! Readers without a picture, with a low window or a quick finger, and with a browser that holds something back.
+//! Readers without a picture, with a short window or a quick finger, and with a browser that holds something back.
 
 use super::flow::duel;
 use super::guide::phone;

@@ -1,14 +1,21 @@
-//! The sentences that tell a flow to somebody who cannot see it.
+//! The sentences that describe a flow to somebody who cannot see it.
 
 use super::fill::catalogue;
 
 catalogue! {
-    pub struct NarrationWords {
+    /// What a screen says before the narration itself has been downloaded.
+    pub struct ReaderWords {
         title: "The run as text" | "运行过程的文字版",
-        instruction: "“The run as text” tells every step. Each possible edit has a button."
+        instruction: "“The run as text” describes every step. Each possible edit has a button."
             | "“运行过程的文字版”讲述每一步。每项可做的修改都有一个按钮。",
-        at_tick: "Tick {tick}:" | "第 {tick} 拍：",
+        may_claim: "You can now also say that it can’t be done." | "现在你也可以回答“这做不到”。",
         sentence: "{text}." | "{text}。",
+    }
+}
+
+catalogue! {
+    pub struct NarrationWords {
+        at_tick: "Tick {tick}:" | "第 {tick} 拍：",
         taking_part: "{nodes} take part" | "参与者是 {nodes}",
         starts_as: "{node}: {state}" | "{node}：{state}",
         proposes: "{node} proposes {value}" | "{node} 提议 {value}",
@@ -53,9 +60,8 @@ catalogue! {
         held: "{message} from {from} to {to} is held back" | "从 {from} 到 {to} 的{message}被扣留",
         outcome: "Outcome: {title}" | "结果：{title}",
         routine: "Only {kind} follow until tick {tick}" | "直到第 {tick} 拍都只有{kind}",
-        end: "Nothing later is told" | "讲述到此为止",
+        end: "The account ends here" | "讲述到此为止",
         on_arrival: "When it arrives: {text}" | "它到达时：{text}",
-        may_claim: "You can now also say that it can’t be done." | "现在你也可以回答“这做不到”。",
         choice: "{action}: {subject}" | "{action}：{subject}",
     }
 }

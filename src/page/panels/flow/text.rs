@@ -3,13 +3,15 @@
 use super::board::{message_edits, message_offer, node_offers};
 use super::hand::drop_or_restore;
 use crate::page::browser::platform;
+use crate::page::widgets::parts::use_part;
 use paxos_presentation::drawing::flow::{Chart, Narrator, Passage};
 use paxos_presentation::i18n::Lang;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::flow::FlowLabels;
 use paxos_presentation::i18n::naming::command_name;
-use paxos_presentation::i18n::narration::NarrationWords;
+use paxos_presentation::i18n::narration::{NarrationWords, ReaderWords};
 use paxos_session::edits::Edit;
+use paxos_session::part::Part;
 use paxos_session::scenario::EditBudget;
 use paxos_session::{RunHistory, part};
 use std::cell::Cell;
@@ -54,7 +56,8 @@ where
 {
     let render = use_force_update();
     let is_open = IS_OPEN.get();
-    let list = use_memo((is_open, lang, version), |_| if is_open { steps() } else { Html::default() });
+    let is_told = use_part(Part::Panels, is_open) && is_open;
+    let list = use_memo((is_told, lang, version), |_| if is_told { part::panels(steps) } else { Html::default() });
     use_effect_with(list.clone(), |_| {
         if EDITED_TICK.get().is_some() && !platform::has_focus() {
             platform::focus(EDITED);
@@ -68,7 +71,7 @@ where
     };
     html! {
         <details class="run-text" open={is_open}>
-            <summary id={SUMMARY} {onclick}>{NarrationWords::of(lang).title}</summary>
+            <summary id={SUMMARY} {onclick}>{ReaderWords::of(lang).title}</summary>
             {(*list).clone()}
         </details>
     }

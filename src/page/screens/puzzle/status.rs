@@ -11,7 +11,7 @@ use paxos_presentation::explain::tries::joined;
 use paxos_presentation::i18n::course::QuestionWords;
 use paxos_presentation::i18n::fill::fill;
 use paxos_presentation::i18n::naming::with_thousands_separators;
-use paxos_presentation::i18n::narration::NarrationWords;
+use paxos_presentation::i18n::narration::ReaderWords;
 use paxos_presentation::i18n::puzzles;
 use paxos_session::puzzles::PuzzleVerdict;
 use yew::prelude::*;
@@ -78,9 +78,9 @@ impl Try {
     fn spoken_instruction(&self) -> String {
         let (lang, left) = (self.page.lang, &self.puzzle.left);
         if self.puzzle.edit_count() == 0 {
-            return NarrationWords::of(lang).instruction.to_owned();
+            return ReaderWords::of(lang).instruction.to_owned();
         }
-        let count = |kind| fill(NarrationWords::of(lang).sentence, &[("text", &puzzles::edits_left(lang, left, kind))]);
+        let count = |kind| fill(ReaderWords::of(lang).sentence, &[("text", &puzzles::edits_left(lang, left, kind))]);
         self.puzzle.budget.kinds().fold(self.report.edits.clone(), |text, kind| joined(lang, &text, &count(kind)))
     }
 
@@ -110,7 +110,7 @@ impl Try {
             Standing::Failed => {
                 let claim = self
                     .claim()
-                    .map(|_| html! { <span class="visually-hidden">{" "}{NarrationWords::of(lang).may_claim}</span> });
+                    .map(|_| html! { <span class="visually-hidden">{" "}{ReaderWords::of(lang).may_claim}</span> });
                 html! { <><strong>{words.failed}</strong>{" "}{edits}{self.sentences(&report.instead)}{claim}</> }
             }
             Standing::Open => html! {

@@ -1,4 +1,4 @@
-//! Tells a chart in sentences, in the order of time. It says what the picture shows, so it hides the same things and
+//! Describes a chart in sentences, in chronological order. It says what the picture shows, so it hides the same things and
 //! uses the same plain words.
 
 use super::arrows::{Arrow, Fate, Weight};
@@ -9,7 +9,7 @@ use crate::drawing::logs::Cluster;
 use crate::i18n::fill::fill;
 use crate::i18n::flow::FlowWords;
 use crate::i18n::naming::node_list;
-use crate::i18n::narration::NarrationWords;
+use crate::i18n::narration::{NarrationWords, ReaderWords};
 use crate::i18n::words::log::LogWords;
 use paxos_engine::node::{Kind, NodeId};
 use paxos_engine::sim::{Command, LossCause};
@@ -88,7 +88,7 @@ impl<'a> Narrator<'a> {
     }
 
     fn as_sentence(&self, text: String) -> String {
-        fill(self.words.sentence, &[("text", &text)])
+        fill(ReaderWords::of(self.chart.lang).sentence, &[("text", &text)])
     }
 
     fn joined(&self, mut sentences: Vec<String>) -> String {

@@ -10,6 +10,7 @@ use super::{FlowProps, Request};
 use crate::page::browser::platform;
 use crate::page::state::model::{Selection, Shared, Tool};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::parts::use_part;
 use crate::page::widgets::values::colored;
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::Command;
@@ -24,7 +25,8 @@ use paxos_presentation::i18n::logs::PhaseWords;
 use paxos_presentation::i18n::naming::command_name;
 use paxos_session::edits::Edit;
 use paxos_session::history::value_colors::ValueColors;
-use paxos_session::{Session, Slice};
+use paxos_session::part::Part;
+use paxos_session::{Session, Slice, part};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -88,10 +90,11 @@ pub(super) fn use_card(
     dragged: &Shared<Layout>,
     prospect: Option<Prospect>,
 ) -> Option<Shared<Card>> {
+    let speaks = use_part(Part::Panels, hand.grip == Grip::Keys) && hand.grip == Grip::Keys;
     let drag = hand.dragged_tick().map(|tick| (tick, dragged.clone()));
     let of =
         (hand.target, hand.grip, drag, layout.clone(), prospect, props.offer.takes_commands, props.tool, props.lang);
-    let card = use_memo(of, |(target, grip, drag, layout, prospect, ..)| {
+    let card = use_memo((of, speaks), |((target, grip, drag, layout, prospect, ..), _)| {
         let writer = Writer { props, layout, grip: *grip, prospect, words: FlowLabels::of(props.lang) };
         let card = match (drag, (*target)?) {
             (drag, target) if let Some(card) = writer.in_puzzle(target, drag.as_ref().map(|(tick, _)| *tick)) => card,
@@ -110,7 +113,7 @@ pub(super) fn use_card(
         };
         let is_luck = matches!(prospect, Some(Prospect::Known(consequence, _)) if consequence.is_luck);
         let colors = props.run.history.read(|history| history.value_colors());
-        let spoken = target.filter(|_| *grip == Grip::Keys).and_then(|target| writer.spoken(target));
+        let spoken = target.filter(|_| speaks).and_then(|target| part::panels(|| writer.spoken(target)));
         Some(Shared::new(Card { colors, is_luck, spoken, ..card }))
     });
     (*card).clone()
