@@ -89,7 +89,7 @@ async fn a_translator_that_writes_into_nodes_leaves_no_stale_words(fixture: Fixt
         texts.forEach((text) => (text.data = ''));
         texts.at(-1).data = 'Du hast das Versprechen verworfen.'";
     page.script(merge, vec![]).await?;
-    crate::menus::choose_setting(&page, "简体中文").await?;
+    press(&page, ".site-language").await?;
     let is_current = "const { textContent } = document.querySelector('.board-edits');
         return textContent.includes('丢弃') && !textContent.includes('Du hast')";
     page.until("the sentence is whole and current", is_current).await?;
