@@ -135,6 +135,8 @@ async fn a_crashed_node_comes_back_with_its_disk(fixture: Fixture) -> Result<()>
     ensure!(disk.contains("1.n1 “value1”"), "the disk holds: {disk}");
     // The menu has closed, and now offers only what a crashed node can do.
     page.gone("dialog", "n2").await?;
+    // The pointer may rest on a term, whose definition would cover the server.
+    page.hover(1.0, 1.0).await?;
     open_node(&page, "n2").await?;
     ensure!(!page.has("button", "Fire its timer").await?, "the timer of a node that is down can be fired");
     command_node(&page, "n2", "Restart").await?;
