@@ -73,9 +73,15 @@ pub async fn decider(page: &Page) -> Result<Point> {
     point_on(page, ".flow-marker", 0.88).await
 }
 
+/// A chain hides the caption from all but screen readers, and WebKit then leaves it out of the visible text.
+async fn announces(page: &Page, text: &str) -> Result<()> {
+    let body = format!("return document.querySelector('.strip .caption')?.textContent.includes({text:?})");
+    page.until(&format!("the caption says “{text}”"), &body).await.map(drop)
+}
+
 /// The headline opens the chain of the turning drop again.
 async fn read_the_answer(page: &Page) -> Result<()> {
-    page.says("After your edit, green is chosen instead of blue.").await?;
+    announces(page, "After your edit, green is chosen instead of blue.").await?;
     page.click("button", "Close the explanation").await?;
     page.click("button", starts_with("Why?")).await?;
     page.says("Before, it had to propose blue.").await?;
@@ -91,7 +97,7 @@ async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result
     expect_no_violation(&page, "with a preview").await?;
     stroke(&page, "mouse", &[(x, y)]).await?;
     node_is(&page, "n2", "knows “green”").await?;
-    page.says("After your edit, green is chosen instead of blue.").await?;
+    announces(&page, "After your edit, green is chosen instead of blue.").await?;
     page.until("the old outcome is a ghost", "return document.querySelector('.flow-ghost')").await?;
     let reader = follow(&fixture, &shared_link(&page, true).await?).await?;
     reader.says("This is your own copy.").await?;
@@ -173,7 +179,7 @@ async fn a_long_run_is_previewed_edited_and_explained(fixture: Fixture) -> Resul
     )
     .await?;
     stroke(&page, "mouse", &[(x, y)]).await?;
-    page.says("After your edit,").await?;
+    announces(&page, "After your edit,").await?;
     page.until("the chain is lit", "return document.querySelector('.is-explaining .flow-number')").await?;
     fixture.expect_no_errors(&page).await
 }

@@ -104,8 +104,11 @@ async fn fail_until_a_claim_is_offered(page: &Page, tries: &mut usize) -> Result
     while !page.has("button", "It can’t be done").await? {
         *tries += 1;
         ensure!(*tries <= MAX_TRIES, "no try leads to the claim: {}", hint(page).await?);
-        page.script("document.querySelector('.flow-scroll').focus()", vec![]).await?;
-        page.press(if tries.is_multiple_of(4) { "ArrowDown" } else { "ArrowRight" }).await?;
+        // WebKit's test window never has the focus, so the flow would not remember the place of the keys.
+        page.script("const flow = document.querySelector('.flow-scroll'); flow.blur(); flow.focus()", vec![]).await?;
+        for step in 1..=*tries {
+            page.press(if step.is_multiple_of(4) { "ArrowDown" } else { "ArrowRight" }).await?;
+        }
         page.press("Enter").await?;
         page.settle().await?;
         page.script("document.querySelector('.flow-card button')?.click()", vec![]).await?;
