@@ -1,5 +1,5 @@
-//! Describes a chart in sentences, in chronological order. It says what the picture shows, so it hides the same things and
-//! uses the same plain words.
+//! Describes a chart in sentences, in chronological order. It says what the picture shows, so it hides the same things
+//! and uses the same plain words.
 
 use super::arrows::{Arrow, Fate, Weight};
 use super::chart::{Chart, Pin};
