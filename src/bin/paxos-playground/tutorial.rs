@@ -129,7 +129,7 @@ impl Tutorial {
         Self::read(source?)?.reference_problem(id, caption, &note)
     }
 
-    /// A link whose id no figure has is somebody else's, such as `#thm:main`, unless it is a typo of ours.
+    /// A link that names no figure, such as `#thm:main`, belongs to the host, unless it misspells a figure's id.
     /// `note` is for one that may be either. npm/build/figure.js has the same rule.
     fn reference_problem(&self, id: &str, caption: &str, note: &dyn Fn()) -> Option<String> {
         let is_defined = |before: &&str| self.text.contains(&format!("{before}{id}:{caption}"));

@@ -1,4 +1,4 @@
-//! The sentences that describe a flow to somebody who cannot see it.
+//! The sentences that describe a flow for screen readers.
 
 use super::fill::catalogue;
 

@@ -246,7 +246,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     }
 }
 
-/// The text stands still during playback, when nobody could keep up with it.
+/// The text does not update during playback, because it would change too fast to read.
 #[hook]
 fn use_text(props: &FlowProps, layout: &Shared<Layout>, is_stale: bool) -> Html {
     let told = use_mut_ref(|| layout.clone());

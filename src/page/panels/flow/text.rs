@@ -22,7 +22,7 @@ const SUMMARY: &str = "run-text";
 const EDITED: &str = "run-text-edited";
 
 thread_local! {
-    /// Whoever needs the text for one run needs it for the next.
+    /// A reader who opens the text for one run needs it for the next run too.
     static IS_OPEN: Cell<bool> = const { Cell::new(false) };
     /// The tick of the last edit that was made here. Its button may go, and the focus then needs another place.
     static EDITED_TICK: Cell<Option<u64>> = const { Cell::new(None) };
