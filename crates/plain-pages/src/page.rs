@@ -36,7 +36,8 @@ pub fn public_path(path: &str) -> &str {
 
 impl Page {
     pub fn html(&self, address: Option<&str>) -> String {
-        let (lang, root) = (self.lang, root_of(&self.path));
+        let lang = self.lang;
+        let root = root_of(&self.path);
         let body = self.body.replace("<pre", "<pre translate=\"no\"").replace("<code>", "<code translate=\"no\">");
         let other = if lang == Lang::En { Lang::Zh } else { Lang::En };
         let (title, description) = (escaped(&self.title), escaped(&self.description));

@@ -27,7 +27,8 @@ async fn translated(fixture: &Fixture, address: &str) -> Result<Rc<Page>> {
 
 /// Waits until everything is translated, and the page has these words, but no longer the `outdated` ones.
 async fn reads(page: &Page, words: &str, outdated: &str) -> Result<()> {
-    let (words, outdated) = (json!(words), json!(outdated));
+    let words = json!(words);
+    let outdated = json!(outdated);
     let script = format!(
         "const text = document.body.innerText.replace(/[«»]/g, '');
          return untranslated().length === 0 && text.includes({words}) && !text.includes({outdated})"
