@@ -84,47 +84,66 @@ const INPUTS: [(&str, &str); 5] = [
     ("undo", "its undo"),
     ("drag", "a step of a drag"),
 ];
-/// The runs take turns, so that a busy machine slows them all alike.
-const ROUNDS: usize = 2;
-const EDITS_PER_ROUND: usize = 6;
+/// The runs and the builds take turns, so that a busy machine slows them all alike.
+const ROUNDS: usize = 3;
+const EDITS_PER_ROUND: usize = 4;
 
 /// The longest block and the whole time of each sample.
 type Samples = Vec<[f64; 2]>;
 
-pub async fn run(page: &Page, url: &str, slow: f64, profile: Option<&Path>) -> Result<()> {
-    let mut samples: [[Samples; INPUTS.len()]; RUNS.len()] = Default::default();
-    let mut names = vec![String::new(); RUNS.len()];
-    for (index, (text, end)) in (0..ROUNDS).flat_map(|_| RUNS.into_iter().enumerate()) {
+/// What one build has taken for one run.
+#[derive(Default)]
+struct Times {
+    name: String,
+    inputs: [Samples; INPUTS.len()],
+}
+
+/// Measures the build at `url`, and compares it with the one at `other_url`, or else with its own first run.
+pub async fn run(page: &Page, url: &str, other_url: Option<&str>, slow: f64, profile: Option<&Path>) -> Result<()> {
+    let mut own: [Times; RUNS.len()] = Default::default();
+    let mut other: [Times; RUNS.len()] = Default::default();
+    for (index, run) in (0..ROUNDS).flat_map(|_| RUNS.into_iter().enumerate()) {
         open(page, url, slow).await?;
-        names[index] = format!(
-            "{} events, edited near the {}",
-            show(page, text, end).await?,
-            if end == "min" { "start" } else { "end" }
-        );
         // The profile is that of the long run, edited near its start.
-        let profile = profile.filter(|_| index == 1);
+        own[index].add_round(page, run, profile.filter(|_| index == 1)).await?;
+        if let Some(url) = other_url {
+            open(page, url, slow).await?;
+            other[index].add_round(page, run, None).await?;
+        }
+    }
+    for (times, other) in own.iter().zip(&other) {
+        times.print(if other_url.is_some() { other } else { &own[0] })?;
+    }
+    Ok(())
+}
+
+impl Times {
+    async fn add_round(&mut self, page: &Page, (text, end): (&str, &str), profile: Option<&Path>) -> Result<()> {
+        let events = show(page, text, end).await?;
+        self.name = format!("{events} events, edited near the {}", if end == "min" { "start" } else { "end" });
         start_profile(page, profile).await?;
         for _ in 0..EDITS_PER_ROUND {
             let times = page.browser.client.execute_async(TIME, vec![]).await?;
             ensure!(times["error"].is_null(), "the flow could not be edited: {}", times["error"]);
-            for (all, (key, _)) in samples[index].iter_mut().zip(INPUTS) {
+            for (all, (key, _)) in self.inputs.iter_mut().zip(INPUTS) {
                 all.extend(serde_json::from_value::<Samples>(times[key].clone())?);
             }
         }
-        save_profile(page, profile).await?;
+        save_profile(page, profile).await
     }
-    for (name, of_run) in names.iter().zip(&samples) {
-        println!("  {name}");
-        for ((all, base), (_, input)) in of_run.iter().zip(&samples[0]).zip(INPUTS) {
-            let block = median(all, 0).context(input)?;
-            let ratio = block / median(base, 0)?;
+
+    fn print(&self, base: &Self) -> Result<()> {
+        println!("  {}", self.name);
+        for ((all, base), (_, input)) in self.inputs.iter().zip(&base.inputs).zip(INPUTS) {
+            let [block, whole] = [median(all, 0).context(input)?, median(all, 1)?];
+            let [block_ratio, whole_ratio] = [block / median(base, 0)?, whole / median(base, 1)?];
             println!(
-                "    {input:<18} blocks for {block:.0} ms ({ratio:.2} times), and takes {:.0} ms",
-                median(all, 1)?
+                "    {input:<18} blocks for {block:.0} ms ({block_ratio:.2} times), and takes {whole:.0} ms \
+                ({whole_ratio:.2} times)"
             );
         }
+        Ok(())
     }
-    Ok(())
 }
 
 /// Plays a run to its end, and goes to one end of it. Returns the number of its events.

@@ -32,6 +32,7 @@ Without FILE it measures five runs at speed 1: five nodes that choose a value, f
   --plan               measures the time that Plan a cluster takes for a 2+2+1 table, for each protocol
   --scripts            measures the time from Test to its verdict, for each script of tests/scripts
   --flow               measures pointing, previews, drags, edits and undo in the flow of a short and a long run
+  --against DIR        with --flow: takes turns with the build in this folder, and prints the ratios to it
   --znodes N           measures scrolling through a ZooKeeper tree with N nodes
   --actions 'A; B'     with FILE: the actions that start the run, as in `e2e shot`
   --dir DIR            the folder that is served (dist)
@@ -62,6 +63,7 @@ pub async fn run(mut options: Options) -> Result<()> {
     let (tests_scripts, plans) = (options.flag("--scripts"), options.flag("--plan"));
     let znodes = options.value("--znodes")?;
     let is_flow = options.flag("--flow");
+    let other_folder = options.value("--against")?.map(PathBuf::from);
     let file = options.word();
     options.done()?;
     if is_lesson {
@@ -69,12 +71,19 @@ pub async fn run(mut options: Options) -> Result<()> {
     }
 
     let site = Site::start(&folder, "/some/where/", 0, false).await?;
+    let other_site = match other_folder {
+        Some(folder) => Some(Site::start(&folder, "/some/where/", 0, false).await?),
+        None => None,
+    };
+    let other_url = other_site.as_ref().map(|site| site.url("index.html"));
     let browsers = Browsers::new(Path::new("target/e2e"))?;
     let page = Page { browser: browsers.start(Engine::Chromium, &wanted).await? };
     let outcome = match file {
         _ if tests_scripts => verdict_times::run(&page, &site.url("index.html")).await,
         _ if plans => plan_times::run(&page, &site.url("index.html")).await,
-        _ if is_flow => flow_times::run(&page, &site.url("index.html"), slow, profile.as_deref()).await,
+        _ if is_flow => {
+            flow_times::run(&page, &site.url("index.html"), other_url.as_deref(), slow, profile.as_deref()).await
+        }
         _ if znodes.is_some() => {
             let count = znodes.unwrap_or_default().parse().context("--znodes needs a number of nodes")?;
             znodes::run(&page, &site.url("index.html"), count, slow).await
@@ -114,7 +123,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     println!("  against the floor    {:.2} times all tasks of the bare page with 12 drawings", playing / few);
     let link = link(page).await?;
 
-    println!("five busy Raft servers in Both, at speed 1");
+    println!("five busy Raft servers in the flow, at speed 1");
     open(page, url, slow).await?;
     page.drop_file(flow_times::BUSY).await?;
     let seek = "const slider = document.querySelector('.scrubber input');
