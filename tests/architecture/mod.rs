@@ -4,6 +4,7 @@
 
 mod chinese;
 mod source;
+mod styles;
 
 use source::{Source, defining_file};
 use std::collections::BTreeSet;
