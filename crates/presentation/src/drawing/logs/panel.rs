@@ -102,7 +102,8 @@ impl Logs {
         let full =
             folds(|column| column.is_agreed() && !column.decides()).filter(|_| has_height).map(|it| fit(true, it));
         let small = folds(|column| !column.decides()).chain(folds(|_| true)).map(|groups| fit(false, groups));
-        let fits = |fit: &Fit<'_>| fit.end() <= grid.start + grid.length;
+        // Measuring stops at the first box that sticks out, because a long log has many folds to try.
+        let fits = |fit: &Fit<'_>| fit.placed().all(|(_, stretch)| stretch.end <= grid.start + grid.length);
         full.chain(small).find(fits).unwrap_or_else(|| {
             let mut clipped = fit(false, folds(|_| true).last().unwrap_or_default());
             while clipped.groups.len() > 1 && !fits(&clipped) {
