@@ -154,7 +154,8 @@ impl Chart {
     pub fn new(history: RunHistory<'_>, view: &View, wanted: &Wanted, chain: Option<&Chain>) -> Self {
         let mut chart = Self::blank(history, view, wanted);
         let events: Vec<Rc<EventView>> = chart.events.clone().map_while(|index| history.event(index)).collect();
-        chart.collect(history, &events, wanted);
+        let before = Cluster::at(history, chart.events.start);
+        chart.collect(history, &before, &events, wanted);
         // A chain numbers its own steps.
         let story = wanted.story.iter().filter(|_| chain.is_none()).filter_map(|label| chart.story_step(label));
         let story: Vec<OutcomeMark> = story.collect();
@@ -168,7 +169,7 @@ impl Chart {
         }
         chart.account = Rc::new(Account { ribbons: chart.ribbons.clone(), outcomes: chart.outcomes.clone() });
         if chart.protocol.keeps_log() {
-            Telling::new(&Facts::new(&chart, history, view, &events), wanted, chain).apply(&mut chart);
+            Telling::new(&Facts::new(&chart, history, view, before, &events), wanted, chain).apply(&mut chart);
         }
         if let Some(chain) = chain {
             part::panels(|| chart.show_znodes_of(chain));
@@ -215,10 +216,9 @@ impl Chart {
         chart
     }
 
-    fn collect(&mut self, history: RunHistory<'_>, events: &[Rc<EventView>], wanted: &Wanted) {
+    fn collect(&mut self, history: RunHistory<'_>, before: &Cluster, events: &[Rc<EventView>], wanted: &Wanted) {
         let commands = history.commands();
-        let before = Cluster::at(history, self.events.start);
-        self.overwrites = overwrites(history, self.protocol, &before, events);
+        self.overwrites = overwrites(history, self.protocol, before, events);
         self.ribbons = Ribbons::new(self, history, &before.nodes, events);
         self.partitions = partitions(self, history, events);
         self.arrows = arrows(self, history, events, &commands, wanted);

@@ -9,9 +9,10 @@ use crate::drawing::flow::shown::label::{Label, Piece};
 use crate::drawing::flow::shown::marks::Look;
 use crate::drawing::flow::shown::ribbons::{Span, StoredEntry, stored_entries};
 use crate::drawing::flow::shown::round::RoundId;
-use crate::drawing::logs::Overwrite;
+use crate::drawing::logs::{Cluster, Overwrite};
 use paxos_engine::node::{NodeId, Value};
 use paxos_session::{EventKind, EventView, RunHistory, View, WrittenView, with_running};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Why an entry is in the log.
@@ -93,6 +94,8 @@ pub(crate) struct Facts<'a> {
     /// Any state of the run.
     pub view: &'a View,
     events: &'a [Rc<EventView>],
+    /// The cluster after some steps. Each takes a replay.
+    clusters: RefCell<Vec<(usize, Rc<Cluster>)>>,
     /// In the order of their first copies.
     pub entries: Vec<Entry>,
     /// In the order of time, like the next three.
@@ -106,12 +109,20 @@ pub(crate) struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    pub fn new(chart: &'a Chart, history: RunHistory<'a>, view: &'a View, events: &'a [Rc<EventView>]) -> Self {
+    /// `before` is the cluster before the first event.
+    pub fn new(
+        chart: &'a Chart,
+        history: RunHistory<'a>,
+        view: &'a View,
+        before: Cluster,
+        events: &'a [Rc<EventView>],
+    ) -> Self {
         let mut facts = Self {
             chart,
             history,
             view,
             events,
+            clusters: RefCell::new(vec![(0, Rc::new(before))]),
             entries: Vec::new(),
             changes: Vec::new(),
             commits: Vec::new(),
@@ -132,6 +143,15 @@ impl<'a> Facts<'a> {
         let calls = |lane: usize| with_running!(chart.protocol, P => P::calls(&facts, lane));
         facts.calls = (0..chart.lanes.len()).map(calls).collect();
         facts
+    }
+
+    pub fn cluster_after(&self, step: usize) -> Rc<Cluster> {
+        let mut clusters = self.clusters.borrow_mut();
+        let index = clusters.iter().position(|(known, _)| *known == step).unwrap_or_else(|| {
+            clusters.push((step, Rc::new(Cluster::at(self.history, self.chart.events.start + step))));
+            clusters.len() - 1
+        });
+        Rc::clone(&clusters[index].1)
     }
 
     /// Returns the event of a step. The start and the end have none.

@@ -9,7 +9,6 @@ use crate::drawing::flow::shown::chart::{OutcomeKind, OutcomeMark};
 use crate::drawing::flow::shown::label::{Label, Piece};
 use crate::drawing::flow::shown::round::RoundKind;
 use crate::drawing::hues::DrawnValue;
-use crate::drawing::logs::Cluster;
 use crate::i18n::phrases::Phrase;
 use paxos_engine::node::{NodeId, Value, majority};
 use paxos_session::with_running;
@@ -124,7 +123,7 @@ fn subject(facts: &Facts<'_>, value: &Value, entry: Option<usize>) -> Piece {
 /// Returns the voters that have an entry after a step, and the number that a commit needs.
 fn copies_at(facts: &Facts<'_>, entry: usize, step: usize) -> (Vec<usize>, usize) {
     let chart = facts.chart;
-    let cluster = Cluster::at(facts.history, chart.events.start + step);
+    let cluster = facts.cluster_after(step);
     let stored = facts.changes.iter().filter(|change| change.entry() == Some(entry) && change.step <= step);
     let mut lanes: Vec<usize> = stored.map(|change| change.lane).collect();
     let drawn = &facts.entries[entry].drawn;
@@ -145,7 +144,7 @@ fn copies_at(facts: &Facts<'_>, entry: usize, step: usize) -> (Vec<usize>, usize
 /// The chart has not seen the first copies of such an entry, so it cannot count them.
 fn is_older_than_chart(facts: &Facts<'_>, entry: usize) -> bool {
     let (chart, own) = (facts.chart, &facts.entries[entry]);
-    let cluster = Cluster::at(facts.history, chart.events.start);
+    let cluster = facts.cluster_after(0);
     chart.lanes.iter().any(|node| !node.is_client() && cluster.has(chart.protocol, *node, &own.drawn.id, &own.value))
 }
 
@@ -157,8 +156,9 @@ fn shortfall(detail: &Detail<'_>, entry: usize) -> Option<OutcomeMark> {
     let step = first().filter_map(|arrow| arrow.end_step()).fold(*detail.writes[entry].steps.end(), usize::max);
     let is_pending = first().any(|arrow| matches!(arrow.fate, Fate::Open | Fate::Held { .. }));
     (own.purpose != Purpose::NoOp && !is_pending && !facts.is_committed_before(entry, step + 1)).then_some(())?;
+    (!is_older_than_chart(facts, entry)).then_some(())?;
     let (lanes, need) = copies_at(facts, entry, step);
-    ((1..need).contains(&lanes.len()) && !is_older_than_chart(facts, entry)).then_some(())?;
+    (1..need).contains(&lanes.len()).then_some(())?;
     let title = Phrase::FallsShort.with("value", subject(facts, &own.value, Some(entry)));
     let title = title.with("have", Piece::count(lanes.len())).with("need", Piece::count(need));
     Some(OutcomeMark {
