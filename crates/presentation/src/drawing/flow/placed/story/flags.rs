@@ -11,12 +11,14 @@ use crate::drawing::flow::shown::arrows::{Arrow, Fate};
 use crate::drawing::flow::shown::chart::Chart;
 use crate::drawing::points::{Point, Segment};
 use crate::i18n::phrases::Form;
+use std::ops::Range;
 
 const HEIGHT: f64 = 17.0;
 /// A name is tried on this many arrows of its fan.
 const MAX_TRIED_ARROWS: usize = 8;
-/// What it costs to touch a foreign arrow, and to hide an arrowhead or a stem.
+/// What it costs to touch a foreign arrow or its own, and to hide an arrowhead or a stem.
 const FOREIGN_COST: f64 = 10.0;
+const OWN_COST: f64 = 0.8;
 const HEAD_COST: f64 = 6.0;
 const STEM_COST: f64 = 1.5;
 /// A name that is not needed is left out if it costs this much.
@@ -49,6 +51,15 @@ struct Spot {
     cost: f64,
 }
 
+/// What any name has to avoid, apart from the labels.
+struct Obstacles {
+    /// The arrows that have ink, each with its index.
+    lines: Vec<(usize, Segment)>,
+    /// The places of the stems.
+    stems: Vec<f64>,
+    boxes: Vec<Area>,
+}
+
 /// What lies near one fan.
 struct Surroundings {
     foreign: Vec<Segment>,
@@ -72,9 +83,9 @@ impl Layout {
             |fan: &[usize]| fan.iter().any(|it| arrows[*it].flag.as_ref().is_some_and(|flag| flag.is_needed));
         let mut fans: Vec<(bool, Vec<usize>)> = fans.into_iter().map(|fan| (is_needed(&fan), fan)).collect();
         fans.sort_by_key(|(is_needed, _)| !is_needed);
-        let drawn: Vec<(usize, Segment)> = self.drawn_lines().collect();
+        let obstacles = self.obstacles_to_names();
         for (is_needed, fan) in fans {
-            let tag = self.name_fan(&fan, &drawn, if is_needed { f64::MAX } else { TOO_COSTLY });
+            let tag = self.name_fan(&fan, &obstacles, if is_needed { f64::MAX } else { TOO_COSTLY });
             self.tags.extend(tag);
         }
     }
@@ -85,7 +96,7 @@ impl Layout {
         all.map(|(index, (arrow, way))| (index, Segment { start: way.line.start, end: self.drawn_end(arrow, way) }))
     }
 
-    fn name_fan(&self, fan: &[usize], drawn: &[(usize, Segment)], mut limit: f64) -> Option<Tag> {
+    fn name_fan(&self, fan: &[usize], obstacles: &Obstacles, mut limit: f64) -> Option<Tag> {
         let first = &self.chart.arrows[fan[0]];
         let forms = forms(&self.chart, &self.frame, first);
         let mut spots = Vec::new();
@@ -94,13 +105,13 @@ impl Layout {
             self.add_spots_on_arrows(fan, form, *width, &mut spots);
         }
         spots.sort_by(|one, other| one.cost.total_cmp(&other.cost));
-        let near = self.surroundings(fan, &spots, drawn);
+        let near = self.surroundings(fan, &spots, obstacles);
         let mut best = None;
         for spot in &spots {
             if spot.cost >= limit {
                 break;
             }
-            if let Some(cost) = self.obstacle_cost(spot.area, &near).map(|it| it + spot.cost).filter(|it| *it < limit) {
+            if let Some(cost) = self.cost_below(limit, spot, &near) {
                 (best, limit) = (Some(spot), cost);
             }
         }
@@ -170,69 +181,75 @@ impl Layout {
         }
     }
 
-    fn surroundings(&self, fan: &[usize], spots: &[Spot], drawn: &[(usize, Segment)]) -> Surroundings {
+    fn obstacles_to_names(&self) -> Obstacles {
+        let Self { chart, frame, .. } = self;
+        let mut boxes: Vec<Area> = self.partition_notes().map(|(area, _)| area).collect();
+        for (lane, node) in chart.lanes.iter().enumerate() {
+            if frame.is_vertical || node.is_client() {
+                boxes.extend(self.items[lane].iter().map(|item| item.area));
+            }
+            for (index, span) in chart.ribbons.lanes[lane].spans.iter().enumerate() {
+                if !frame.is_vertical && !(node.is_client() && span.look.is_thin()) {
+                    let Range { start, end } = self.span_places(lane, index);
+                    boxes.push(frame.area(start, end - start, frame.lanes[lane], frame.thickness));
+                }
+            }
+        }
+        let stems = chart.outcomes.iter().map(|outcome| self.stem_place(outcome)).collect();
+        Obstacles { lines: self.drawn_lines().collect(), stems, boxes }
+    }
+
+    fn surroundings(&self, fan: &[usize], spots: &[Spot], obstacles: &Obstacles) -> Surroundings {
         let Self { chart, frame, .. } = self;
         let reach = |(from, to): (f64, f64), spot: &Spot| {
-            (from.min(frame.extent(&spot.area).0), to.max(frame.extent(&spot.area).1))
+            let (start, end) = frame.extent(&spot.area);
+            (from.min(start), to.max(end))
         };
         let (from, to) = spots.iter().fold((f64::MAX, 0.0), reach);
         let is_near = |area: &Area| frame.extent(area).0 <= to + 2.0 && frame.extent(area).1 >= from - 2.0;
-        let near =
-            || drawn.iter().filter(|(_, line)| frame.split(line.start).0 <= to && frame.split(line.end).0 >= from);
-        let crosses = near().filter_map(|(index, _)| {
-            let radius = if chart.arrows[*index].is_dropped() { CROSS_RADIUS } else { 4.0 };
-            Some(Area::new(self.ways[*index].stop?, radius, radius))
-        });
-        let items = self.items.iter().filter(|_| frame.is_vertical).flatten().map(|item| item.area);
-        let ribbon = |lane: usize| {
-            let is_wide = move |span: usize| {
-                !chart.ribbons.lanes[lane].spans[span].look.is_thin() || !chart.lanes[lane].is_client()
-            };
-            let spans =
-                (0..chart.ribbons.lanes[lane].spans.len()).filter(move |span| !frame.is_vertical && is_wide(*span));
-            spans
-                .map(move |span| self.span_places(lane, span))
-                .map(move |it| frame.area(it.start, it.end - it.start, frame.lanes[lane], frame.thickness))
+        let boxes = self.tags.iter().map(|tag| tag.area).chain(obstacles.boxes.iter().copied());
+        let stem = |place: &f64| Segment { start: frame.point(*place, 0.0), end: frame.point(*place, frame.breadth) };
+        let mut near = Surroundings {
+            foreign: Vec::new(),
+            own: Vec::new(),
+            stems: obstacles.stems.iter().filter(|place| (from..to).contains(place)).map(stem).collect(),
+            boxes: boxes.filter(is_near).collect(),
         };
-        let client_words =
-            self.items.iter().zip(&chart.lanes).filter(|(_, node)| node.is_client()).flat_map(|(items, _)| items);
-        let boxes = (self.tags.iter().map(|tag| tag.area)).chain(items).chain(client_words.map(|item| item.area));
-        let boxes =
-            boxes.chain((0..chart.lanes.len()).flat_map(ribbon)).chain(self.partition_notes().map(|(area, _)| area));
-        let stem = |place: f64| Segment { start: frame.point(place, 0.0), end: frame.point(place, frame.breadth) };
-        Surroundings {
-            foreign: near().filter(|(index, _)| !fan.contains(index)).map(|(_, line)| *line).collect(),
-            own: near().filter(|(index, _)| fan.contains(index)).map(|(_, line)| *line).collect(),
-            stems: chart
-                .outcomes
-                .iter()
-                .map(|it| self.stem_place(it))
-                .filter(|it| (from..to).contains(it))
-                .map(stem)
-                .collect(),
-            boxes: boxes.filter(is_near).chain(crosses).collect(),
+        for (index, line) in &obstacles.lines {
+            if frame.split(line.start).0 <= to && frame.split(line.end).0 >= from {
+                if fan.contains(index) { &mut near.own } else { &mut near.foreign }.push(*line);
+                let radius = if chart.arrows[*index].is_dropped() { CROSS_RADIUS } else { 4.0 };
+                near.boxes.extend(self.ways[*index].stop.map(|cross| Area::new(cross, radius, radius)));
+            }
         }
+        near
     }
 
-    /// Returns `None` if a name cannot stand there at all.
-    fn obstacle_cost(&self, area: Area, near: &Surroundings) -> Option<f64> {
+    /// Returns the whole cost of a spot, unless a name cannot stand there or the cost reaches the `limit`.
+    fn cost_below(&self, limit: f64, spot: &Spot, near: &Surroundings) -> Option<f64> {
         let frame = &self.frame;
+        let area = spot.area;
         let (start, end) = frame.extent(&area);
         let (across, half) = (frame.split(area.middle).1, frame.split(Point::new(area.half_width, area.half_height)).1);
         let is_inside = start >= frame.gutter - 4.0
             && end <= self.length - 2.0
             && frame.arrow_room().contains(&(across - half))
             && frame.arrow_room().contains(&(across + half));
-        (is_inside && !near.boxes.iter().any(|other| other.meets(&area.padded(0.5)))).then_some(())?;
-        let crossing =
-            |lines: &[Segment], area: Area| lines.iter().filter(|line| area.is_crossed_by(**line)).count() as f64;
-        let hides_head = near.foreign.iter().chain(&near.own).any(|line| area.distance(line.end) < 2.0);
+        let padded = area.padded(0.5);
+        (is_inside && !near.boxes.iter().any(|other| other.meets(&padded))).then_some(())?;
+        // In a tangle, the first foreign arrow rules out most spots.
+        let mut foreign = 0.0;
+        for _ in near.foreign.iter().filter(|line| area.is_crossed_by(**line)) {
+            foreign += FOREIGN_COST;
+            (spot.cost + foreign < limit).then_some(())?;
+        }
         let inner = Area { half_width: area.half_width - 2.0, ..area };
-        Some(
-            FOREIGN_COST * crossing(&near.foreign, area)
-                + 0.8 * crossing(&near.own, inner)
-                + STEM_COST * crossing(&near.stems, inner)
-                + HEAD_COST * f64::from(hides_head),
-        )
+        let crossing = |lines: &[Segment]| lines.iter().filter(|line| inner.is_crossed_by(**line)).count() as f64;
+        let hides_head = near.foreign.iter().chain(&near.own).any(|line| area.distance(line.end) < 2.0);
+        let obstacles = foreign
+            + OWN_COST * crossing(&near.own)
+            + STEM_COST * crossing(&near.stems)
+            + HEAD_COST * f64::from(hides_head);
+        Some(obstacles + spot.cost).filter(|cost| *cost < limit)
     }
 }
