@@ -5,6 +5,7 @@ use crate::session::history::viewable::Viewable;
 use paxos_engine::node::{Map, Protocol, Set, Slot, Vote};
 use paxos_engine::sim::{Event, Simulation};
 use paxos_engine::world::{Chosen, Ledger, Property, Violation, World, slots_touched};
+use std::rc::Rc;
 
 /// The chosen values and violations as of the last event.
 #[derive(Clone, Debug)]
@@ -13,7 +14,7 @@ pub(crate) struct PropertyTracker {
     initial_ledger: Ledger,
     /// The chosen votes of the slots that events have touched. This is cheaper than keeping a clone of the latest
     /// [`Ledger`], which would force each event to copy shared data.
-    chosen: Map<Slot, Vec<Vote>>,
+    chosen: Map<Slot, Rc<[Vote]>>,
     broken: Set<(Property, Slot)>,
     /// Whether to skip property checks. Set when replaying events that are known to cause no violation.
     skips_checks: bool,
@@ -76,7 +77,7 @@ impl PropertyTracker {
 
     fn newly_chosen<P: Viewable>(&mut self, slot: Slot, world: &World<P>) -> Vec<Vote> {
         let chosen = |ledger: &Ledger| P::chosen_in(slot, ledger, P::quorums(world.config()));
-        let votes = |all: &[Chosen]| all.iter().map(|chosen| chosen.vote.clone()).collect::<Vec<_>>();
+        let votes = |all: &[Chosen]| all.iter().map(|chosen| chosen.vote.clone()).collect::<Rc<[_]>>();
         let mut now = chosen(world.ledger());
         let known = self.chosen.insert(slot, votes(&now)).unwrap_or_else(|| votes(&chosen(&self.initial_ledger)));
         now.retain(|chosen| !known.contains(&chosen.vote));
