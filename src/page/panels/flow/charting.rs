@@ -103,7 +103,7 @@ pub(super) fn use_stepping(props: &FlowProps, charted: &Charted, opened: &UseSta
     }
 }
 
-/// The steps towards one layout.
+/// What it takes to make one chart.
 struct Job {
     history: HistoryHandle,
     view: Shared<View>,
@@ -129,6 +129,63 @@ impl Job {
     }
 }
 
+/// In a long run, each of these gets turns of its own.
+#[derive(Clone, Copy, PartialEq)]
+enum Task {
+    Replay,
+    Chart,
+    LayOut,
+}
+
+/// What it takes to lay a chart out for one size.
+struct Placing {
+    job: Shared<Job>,
+    size: (f64, f64),
+    zoom: f64,
+    /// The chain that has to fit the picture.
+    squeezed: Option<Shared<Chain>>,
+    /// A puzzle without its edits.
+    untouched: Rc<Option<Layout>>,
+    earlier: Option<Shared<Layout>>,
+    layout: OnceCell<Shared<Layout>>,
+}
+
+impl Placing {
+    fn layout(&self) -> &Shared<Layout> {
+        self.layout.get_or_init(|| Shared::new(self.lay_out(Chart::clone(self.job.chart()))))
+    }
+
+    fn lay_out(&self, chart: Chart) -> Layout {
+        if let Some(untouched) = &*self.untouched {
+            return part::puzzles(|| untouched.replayed(chart));
+        }
+        let frame = Frame::new(self.size.0, self.size.1, &chart).stretched(self.zoom);
+        match (&self.squeezed, &self.earlier) {
+            (Some(chain), _) => Layout::around_chain(chart, frame, chain),
+            (None, Some(earlier)) => Layout::after(earlier, chart, frame),
+            (None, None) => Layout::new(chart, frame),
+        }
+    }
+
+    fn next_task(&self) -> Task {
+        match (self.job.is_cached.get(), self.job.chart.get()) {
+            (_, Some(_)) => Task::LayOut,
+            (true, None) => Task::Chart,
+            (false, None) => Task::Replay,
+        }
+    }
+
+    /// Returns whether the task is done.
+    fn work_on(&self, task: Task) -> bool {
+        match task {
+            Task::Replay => return self.job.cache(),
+            Task::Chart => _ = self.job.chart(),
+            Task::LayOut => _ = self.layout(),
+        }
+        true
+    }
+}
+
 #[hook]
 pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, opened: &Opened, zoom: f64) -> Charted {
     let (history, wanted) = use_throttled(props, wanted(props, opened));
@@ -142,43 +199,31 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, opened: &Opened
         is_cached: Cell::new(false),
         chart: OnceCell::new(),
     }));
-    let drawn = use_mut_ref(|| job.clone());
+    let untouched = use_untouched_layout(props, &job.wanted.opening, viewport, zoom);
+    let drawn = use_mut_ref(|| None::<Shared<Placing>>);
+    let old = drawn.take();
+    let inputs = (job.clone(), viewport.size, zoom, authored_chain(props));
+    let next = Shared::from(use_memo(inputs, |(job, size, zoom, squeezed)| Placing {
+        job: job.clone(),
+        size: *size,
+        zoom: *zoom,
+        squeezed: squeezed.clone(),
+        untouched,
+        earlier: old.as_ref().map(|old| old.layout().clone()),
+        layout: OnceCell::new(),
+    }));
     // Without a previewer, the history may be the session's own, which changes between two slices.
     let is_quick = job.wanted.extent.events.len() <= MAX_SHORT_RUN_EVENTS || props.run.previewer.is_none();
-    if is_quick || job.chart.get().is_some() {
-        drawn.replace(job.clone());
-    }
-    let drawn = drawn.borrow().clone();
-    let waiting = |is_cached| (drawn != job && job.is_cached.get() == is_cached).then(|| job.clone());
-    use_slices(waiting(false), |job| job.cache());
-    use_slices(waiting(true), |job| {
-        job.chart();
-        true
-    });
-    let squeezed = authored_chain(props);
-    let untouched = use_untouched_layout(props, &drawn.wanted.opening, viewport, zoom);
-    let earlier = use_mut_ref(|| None::<Rc<Layout>>);
-    let inputs = (drawn.clone(), viewport.size, zoom, squeezed);
-    let layout = use_memo(inputs, |(drawn, (width, height), zoom, squeezed)| {
-        let chart = Chart::clone(drawn.chart());
-        if let Some(untouched) = &*untouched {
-            return part::puzzles(|| untouched.replayed(chart));
-        }
-        let frame = Frame::new(*width, *height, &chart).stretched(*zoom);
-        match (squeezed, &*earlier.borrow()) {
-            (Some(chain), _) => Layout::around_chain(chart, frame, chain),
-            (None, Some(earlier)) => Layout::after(earlier, chart, frame),
-            (None, None) => Layout::new(chart, frame),
-        }
-    });
-    earlier.replace(Some(Rc::clone(&layout)));
-    let is_stale = drawn.history != job.history;
+    let stays = |old: &Shared<Placing>| !is_quick && old.job != job && next.layout.get().is_none();
+    let shown = old.filter(stays).unwrap_or_else(|| next.clone());
+    drawn.replace(Some(shown.clone()));
+    use_slices((shown != next).then(|| (next.next_task(), next)), |(task, next)| next.work_on(*task));
     Charted {
-        layout: Shared::from(layout),
-        chart: drawn.chart().clone(),
-        wanted: drawn.wanted.clone(),
-        view: drawn.view.clone(),
-        is_stale,
+        layout: shown.layout().clone(),
+        chart: shown.job.chart().clone(),
+        wanted: shown.job.wanted.clone(),
+        view: shown.job.view.clone(),
+        is_stale: shown.job.history != job.history,
     }
 }
 
