@@ -1,6 +1,6 @@
 //! Bounding boxes.
 
-use super::draw::{path, px};
+use super::draw::{path, push_arc, push_command};
 use super::points::{Point, Segment};
 
 /// The bounding box of a label or an obstacle.
@@ -61,12 +61,27 @@ impl Area {
     #[doc(hidden)]
     pub fn rounded_path(&self, radius: f64) -> String {
         let radius = radius.min(self.half_width).min(self.half_height);
-        let (x, y) = (px(self.middle.x - self.half_width + radius), px(self.middle.y - self.half_height));
-        let w = px(2.0 * (self.half_width - radius));
-        let h = px(2.0 * (self.half_height - radius));
-        let r = px(radius);
-        let arc = format!("a{r} {r} 0 0 1");
-        format!("M{x} {y}h{w}{arc} {r} {r}v{h}{arc}-{r} {r}h-{w}{arc}-{r}-{r}v-{h}{arc} {r}-{r}Z")
+        let width = 2.0 * (self.half_width - radius);
+        let height = 2.0 * (self.half_height - radius);
+        let mut data = String::with_capacity(96);
+        push_command(&mut data, 'M', &[self.middle.x - self.half_width + radius, self.middle.y - self.half_height]);
+        // Each side is followed by its corner.
+        let sides = [
+            ('h', width, [radius, radius]),
+            ('v', height, [-radius, radius]),
+            ('h', -width, [-radius, -radius]),
+            ('v', -height, [radius, -radius]),
+        ];
+        for (direction, length, corner) in sides {
+            if length != 0.0 {
+                push_command(&mut data, direction, &[length]);
+            }
+            if radius > 0.0 {
+                push_arc(&mut data, radius, corner);
+            }
+        }
+        data.push('Z');
+        data
     }
 
     /// Returns diagonal lines that fill the box. They keep their places however the box is cut.
@@ -113,6 +128,13 @@ impl Area {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_outline_has_no_empty_side_or_corner() {
+        let area = Area::new(Point::new(10.0, 5.0), 10.0, 5.0);
+        assert_eq!(area.rounded_path(0.0), "M0 0h20v10h-20v-10Z");
+        assert_eq!(area.rounded_path(9.0), "M5 0h10a5 5 0 0 1 5 5a5 5 0 0 1-5 5h-10a5 5 0 0 1-5-5a5 5 0 0 1 5-5Z");
+    }
 
     #[test]
     fn a_box_is_as_far_from_a_point_as_its_nearest_edge() {

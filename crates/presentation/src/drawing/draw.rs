@@ -11,7 +11,7 @@ pub fn px(value: f64) -> String {
 
 /// Appends a length in the format of [`px`].
 pub fn push_px(text: &mut String, value: f64) {
-    let tenths = (value * 10.0).round() as i64;
+    let tenths = tenths(value);
     if tenths < 0 {
         text.push('-');
     }
@@ -21,6 +21,10 @@ pub fn push_px(text: &mut String, value: f64) {
         text.push('.');
         push_digits(text, tenths % 10);
     }
+}
+
+fn tenths(value: f64) -> i64 {
+    (value * 10.0).round() as i64
 }
 
 fn push_digits(text: &mut String, number: u64) {
@@ -43,6 +47,22 @@ fn push_point(text: &mut String, at: Point) {
     push_px(text, at.x);
     text.push(' ');
     push_px(text, at.y);
+}
+
+/// Appends a command of SVG path data. A minus sign needs no space before it.
+pub(crate) fn push_command(data: &mut String, command: char, lengths: &[f64]) {
+    data.push(command);
+    for (index, length) in lengths.iter().enumerate() {
+        if index > 0 && tenths(*length) >= 0 {
+            data.push(' ');
+        }
+        push_px(data, *length);
+    }
+}
+
+/// Appends a clockwise arc to a relative point.
+pub(crate) fn push_arc(data: &mut String, radius: f64, [x, y]: [f64; 2]) {
+    push_command(data, 'a', &[radius, radius, 0.0, 0.0, 1.0, x, y]);
 }
 
 /// Returns the SVG path data for a polyline, or for a polygon if `closed` is set.

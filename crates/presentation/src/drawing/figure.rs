@@ -2,7 +2,7 @@
 
 use super::points::Point;
 use crate::drawing::brush::{Brush, Paint};
-use crate::drawing::draw::{px, text_width};
+use crate::drawing::draw::{push_arc, push_command, px, text_width};
 use crate::drawing::hues::{DrawnValue, hue_class};
 use crate::i18n::naming::shortened;
 
@@ -154,8 +154,12 @@ pub fn path_classes(brush: &Brush, value: Option<&DrawnValue>) -> impl Iterator<
 
 /// Returns path data for a circle.
 pub(crate) fn circle(at: Point, radius: f64) -> String {
-    let (x, y, r, across) = (px(at.x - radius), px(at.y), px(radius), px(2.0 * radius));
-    format!("M{x} {y}a{r} {r} 0 0 1 {across} 0a{r} {r} 0 0 1-{across} 0Z")
+    let mut data = String::with_capacity(64);
+    push_command(&mut data, 'M', &[at.x - radius, at.y]);
+    push_arc(&mut data, radius, [2.0 * radius, 0.0]);
+    push_arc(&mut data, radius, [-2.0 * radius, 0.0]);
+    data.push('Z');
+    data
 }
 
 /// Returns path data for a diagonal cross.
