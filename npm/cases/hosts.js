@@ -42,7 +42,7 @@ function sizes() {
   const raft = "paxos 1\nprotocol raft\nlatency 20\ntimeout 4000\nhide heartbeats\nfire n1 election\n";
   const story = 'at 200 propose c1 "x=1"\nat 260 caption one "One"\nat 300 crash n1\nfire n3 election\nat 450 caption two "Two"\n';
   const puzzle = 'at 200 ask "Lose x=1." drops 2\npropose c1 "x=1"\nat 300 fire n3 election\nat 450 expect n3 log "1 2"\n';
-  for (const [body, kilobytes] of /** @type {const} */ ([[`# embed: pin\n${story}`, 55], [`# embed: show=flow\n${story}`, 130], [`# embed: height=600\n${puzzle}`, 80]])) {
+  for (const [body, kilobytes] of /** @type {const} */ ([[`# embed: pin\n${story}`, 55], [`# embed: show=flow\n${story}`, 110], [`# embed: height=600\n${puzzle}`, 80]])) {
     const { length } = markdownIt().use(markdownItPaxos).render(`~~~paxos\n${raft}${body}~~~`);
     assert(length < kilobytes * 1000, `${length} bytes for:\n${body}`);
   }

@@ -3,6 +3,9 @@
 use super::draw::{path, push_arc, push_command};
 use super::points::{Point, Segment};
 
+/// In a corner this small, a parabola stays within a third of a pixel of the arc, and takes half its bytes.
+const MAX_PARABOLA_RADIUS: f64 = 5.0;
+
 /// The bounding box of a label or an obstacle.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Area {
@@ -72,12 +75,14 @@ impl Area {
             ('h', -width, [-radius, -radius]),
             ('v', -height, [radius, -radius]),
         ];
-        for (direction, length, corner) in sides {
+        for (direction, length, [x, y]) in sides {
             if length != 0.0 {
                 push_command(&mut data, direction, &[length]);
             }
-            if radius > 0.0 {
-                push_arc(&mut data, radius, corner);
+            if radius > MAX_PARABOLA_RADIUS {
+                push_arc(&mut data, radius, [x, y]);
+            } else if radius > 0.0 {
+                push_command(&mut data, 'q', &if direction == 'h' { [x, 0.0, x, y] } else { [0.0, y, x, y] });
             }
         }
         data.push('Z');
@@ -131,9 +136,10 @@ mod tests {
 
     #[test]
     fn an_outline_has_no_empty_side_or_corner() {
-        let area = Area::new(Point::new(10.0, 5.0), 10.0, 5.0);
-        assert_eq!(area.rounded_path(0.0), "M0 0h20v10h-20v-10Z");
-        assert_eq!(area.rounded_path(9.0), "M5 0h10a5 5 0 0 1 5 5a5 5 0 0 1-5 5h-10a5 5 0 0 1-5-5a5 5 0 0 1 5-5Z");
+        let area = Area::new(Point::new(10.0, 6.0), 10.0, 6.0);
+        assert_eq!(area.rounded_path(0.0), "M0 0h20v12h-20v-12Z");
+        assert_eq!(area.rounded_path(4.0), "M4 0h12q4 0 4 4v4q0 4-4 4h-12q-4 0-4-4v-4q0-4 4-4Z");
+        assert_eq!(area.rounded_path(9.0), "M6 0h8a6 6 0 0 1 6 6a6 6 0 0 1-6 6h-8a6 6 0 0 1-6-6a6 6 0 0 1 6-6Z");
     }
 
     #[test]
