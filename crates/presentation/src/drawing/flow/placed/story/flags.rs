@@ -189,7 +189,8 @@ impl Layout {
                 boxes.extend(self.items[lane].iter().map(|item| item.area));
             }
             for (index, span) in chart.ribbons.lanes[lane].spans.iter().enumerate() {
-                if !frame.is_vertical && !(node.is_client() && span.look.is_thin()) {
+                let is_wide = !node.is_client() || !span.look.is_thin();
+                if is_wide && !frame.is_vertical {
                     let Range { start, end } = self.span_places(lane, index);
                     boxes.push(frame.area(start, end - start, frame.lanes[lane], frame.thickness));
                 }
