@@ -126,6 +126,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     println!("five busy Raft servers in the flow, at speed 1");
     open(page, url, slow).await?;
     page.drop_file(flow_times::BUSY).await?;
+    show(page, "Flow").await?;
     let seek = "const slider = document.querySelector('.scrubber input');
         slider.value = slider.max / 2;
         slider.dispatchEvent(new Event('input', { bubbles: true }))";
@@ -137,6 +138,7 @@ async fn all(page: &Page, site: &Site, time: Duration, slow: f64) -> Result<()> 
     println!("five nodes, while every schedule of them is searched");
     open(page, url, slow).await?;
     page.drop_file(&FIVE.replace("nodes 5", "nodes 5\nallow ballots 3 crashes 3")).await?;
+    show(page, "Stage").await?;
     start_check(page).await?;
     play(page).await?;
     tokio::time::sleep(Duration::from_millis(500)).await;
@@ -169,11 +171,11 @@ async fn floor(page: &Page, drawings: u32, time: Duration, slow: f64) -> Result<
     measure(page, time).await
 }
 
-/// Returns the fragment of the link to the open run.
+/// Returns the fragment of the link to the start of the open run, which *Share* offers last.
 async fn link(page: &Page) -> Result<String> {
     play(page).await?;
     page.script("document.querySelector('.primary[aria-haspopup=dialog]').click()", vec![]).await?;
-    let found = "return [...document.querySelectorAll('dialog button')].map((field) => field.value.match(/#p1[.][A-Za-z0-9._-]+/)?.[0]).find(Boolean)";
+    let found = "return [...document.querySelectorAll('dialog button')].map((field) => field.value.match(/#p1[.][A-Za-z0-9._-]+/)?.[0]).findLast(Boolean)";
     let link = page.until("there is a link", found).await?;
     Ok(link.as_str().unwrap_or_default().to_owned())
 }
@@ -309,11 +311,19 @@ async fn throttle(page: &Page, slow: f64) -> Result<()> {
     Ok(())
 }
 
-/// Opens and plays a scenario. It avoids role queries, because they make Chromium maintain an accessibility tree, which
-/// would distort the measurement.
+/// Opens a scenario, and plays it on the stage.
 async fn play_text(page: &Page, text: &str) -> Result<()> {
     page.drop_file(text).await?;
+    show(page, "Stage").await?;
     play(page).await
+}
+
+/// Chooses a picture. A role query would make Chromium maintain an accessibility tree, and distort the measurement.
+async fn show(page: &Page, picture: &str) -> Result<()> {
+    const CHOOSE: &str = "const isIt = (button) => (button.ariaLabel ?? button.textContent).trim() === arguments[0];
+        [...document.querySelectorAll('button')].find(isIt).click()";
+    page.script(CHOOSE, vec![json!(picture)]).await?;
+    page.settle().await
 }
 
 pub async fn play(page: &Page) -> Result<()> {
