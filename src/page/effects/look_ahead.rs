@@ -2,7 +2,7 @@
 //! before the user reaches them.
 
 use super::RunController;
-use crate::page::browser::background;
+use crate::page::browser::background::{self, Urgency};
 use crate::page::state::model::Shared;
 use crate::page::state::{Departure, ExpectationCounts, Forecast, MAX_LOOK_AHEAD_EVENTS, PageAction};
 use paxos_session::{Session, part};
@@ -33,7 +33,7 @@ pub fn start(controller: &RunController) {
 }
 
 fn review_soon(controller: RunController, run: u32) {
-    background::once(move || {
+    background::once(Urgency::Usual, move || {
         if controller.shown().facts.run != run {
             return;
         }
@@ -45,7 +45,7 @@ fn review_soon(controller: RunController, run: u32) {
 }
 
 fn forecast(controller: RunController, mut copy: Session, history_version: u32) {
-    background::repeat(move || {
+    background::repeat(Urgency::Usual, move || {
         if controller.shown().status.history_version != history_version {
             return true;
         }

@@ -11,6 +11,7 @@ mod queries;
 mod shorthands;
 
 use super::browser::background;
+use super::browser::background::Urgency;
 use super::browser::clock::{DisplayClock, page_now};
 use super::browser::loader;
 use super::browser::platform::{self, Timeout};
@@ -54,7 +55,7 @@ impl RunController {
         if embed.is_none() {
             paxos_protocols::observer::observe_code(code_marks::mark_running);
         }
-        disposal::defer(|| background::repeat(|| !disposal::free_piece()));
+        disposal::defer(|| background::repeat(Urgency::Usual, || !disposal::free_piece()));
         let (store, startup) = read_startup(embed);
         let (state, effects) = AppState::start(startup, conditions());
         let controller = Self(Rc::new(Runtime {
@@ -96,7 +97,7 @@ impl RunController {
         let before = self.page();
         self.apply(Action::Resume(work));
         if self.page() != before {
-            background::once(move || self.render());
+            background::once(Urgency::Usual, move || self.render());
         }
     }
 
@@ -119,7 +120,7 @@ impl RunController {
             PageEffect::CancelTimer(timer) => self.cancel_timer(timer),
             PageEffect::Resume(work) => {
                 let controller = self.clone();
-                background::once(move || controller.resume(work));
+                background::once(Urgency::Usual, move || controller.resume(work));
             }
             PageEffect::Store(request) => {
                 let answer = self.0.store.borrow_mut().perform(request);

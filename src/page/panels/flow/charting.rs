@@ -3,10 +3,11 @@
 use super::FlowProps;
 use super::Request;
 use super::viewport::Viewport;
+use crate::page::browser::background::Urgency;
 use crate::page::state::MAX_SHORT_RUN_EVENTS;
 use crate::page::state::model::{HistoryHandle, Shared};
 use crate::page::widgets::deferred_render::use_render_delay;
-use crate::page::widgets::slices::use_slices;
+use crate::page::widgets::slices::use_slices_with;
 use paxos_engine::sim::Command;
 use paxos_presentation::drawing::flow::{Breadth, Chart, Frame, Layout, Opening, RoundId, Wanted, naming_caption};
 use paxos_session::scenario::OpenRounds;
@@ -217,7 +218,8 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, opened: &Opened
     let stays = |old: &Shared<Placing>| !is_quick && old.job != job && next.layout.get().is_none();
     let shown = old.filter(stays).unwrap_or_else(|| next.clone());
     drawn.replace(Some(shown.clone()));
-    use_slices((shown != next).then(|| (next.next_task(), next)), |(task, next)| next.work_on(*task));
+    let pending = (shown != next).then(|| (next.next_task(), next));
+    use_slices_with(Urgency::Awaited, pending, |(task, next)| next.work_on(*task));
     Charted {
         layout: shown.layout().clone(),
         chart: shown.job.chart().clone(),
