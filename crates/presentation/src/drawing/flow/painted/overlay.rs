@@ -139,7 +139,8 @@ impl Layout {
             let part = (cursor - from) / (self.frame.split(end).0 - from).max(0.1);
             let at = way.line.start.towards(end, part);
             let is_on_ribbon = |lane: &f64| (lane - self.frame.split(at).1).abs() < self.frame.thickness / 2.0 + 3.0;
-            let is_on_name = |tag: &Tag| matches!(tag.kind, TagKind::Name(_)) && tag.area.distance(at) < 4.0;
+            let is_on_name =
+                |tag: &Tag| matches!(tag.kind, TagKind::Name(_) | TagKind::Reply(_)) && tag.area.distance(at) < 4.0;
             let is_hidden = || self.frame.lanes.iter().any(is_on_ribbon) || self.tags.iter().any(is_on_name);
             if part > 0.0 && part < 1.0 && !self.chart.is_manual && !is_hidden() {
                 let brush = Brush::shape(Paint::Value, Paint::Panel, 1.5);
