@@ -33,7 +33,7 @@ fn restyles_everything(selector: &str) -> bool {
 }
 
 #[test]
-fn a_rule_below_has_names_its_elements() {
+fn no_selector_restyles_the_whole_page() {
     assert!(restyles_everything(".flow:has(> .run-text[open]) > :not(.run-text)"));
     assert!(!restyles_everything(".app:has(.log, .realm) :is(.tools, .flow > .menu)"));
 

@@ -10,8 +10,7 @@ pub mod look_ahead;
 mod queries;
 mod shorthands;
 
-use super::browser::background;
-use super::browser::background::Urgency;
+use super::browser::background::{self, Urgency};
 use super::browser::clock::{DisplayClock, page_now};
 use super::browser::loader;
 use super::browser::platform::{self, Timeout};

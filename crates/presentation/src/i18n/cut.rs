@@ -23,6 +23,7 @@ pub fn cut(text: &str, rivals: &[String], fits: &dyn Fn(&str) -> bool) -> Option
     if fits(text) {
         return Some(text.to_owned());
     }
+    // Every cut has this sign, so none can fit in less room.
     fits("…").then_some(())?;
     let mut differences: Vec<usize> = rivals.iter().map(|rival| shared_start(text, rival)).collect();
     differences.retain(|at| *at < text.len());

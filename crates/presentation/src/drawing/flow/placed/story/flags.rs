@@ -16,7 +16,7 @@ use std::ops::Range;
 const HEIGHT: f64 = 17.0;
 /// A name is tried on this many arrows of its fan.
 const MAX_TRIED_ARROWS: usize = 8;
-/// What it costs to touch a foreign arrow or its own, and to hide an arrowhead or a stem.
+/// What it costs a name to touch a foreign arrow, to touch one of its own, and to hide an arrowhead or a stem.
 const FOREIGN_COST: f64 = 10.0;
 const OWN_COST: f64 = 0.8;
 const HEAD_COST: f64 = 6.0;

@@ -94,7 +94,7 @@ pub(crate) struct Facts<'a> {
     /// Any state of the run.
     pub view: &'a View,
     events: &'a [Rc<EventView>],
-    /// The cluster after some steps. Each takes a replay.
+    /// The states that have been asked for, each with its step. They are kept because each takes a replay.
     clusters: RefCell<Vec<(usize, Rc<Cluster>)>>,
     /// In the order of their first copies.
     pub entries: Vec<Entry>,
