@@ -72,6 +72,21 @@ impl Abilities {
         self.left.is_none_or(|left| board::offers(layout, target, &left))
     }
 
+    /// An armed tool finds only its own kind of target, and the handles.
+    fn wants(self, layout: &Layout, target: &Target) -> bool {
+        match self.tool {
+            _ if matches!(target, Target::Handle(_)) => true,
+            Tool::Drop if self.edits => target.message().is_some(),
+            Tool::Cut if self.commands && target.message().is_some() => true,
+            tool if self.commands && tool.acts_on_nodes() => match *target {
+                // The box of a call is part of its client's line.
+                Target::Pin(line) => layout.chart.pin_of_line(line).is_some_and(|(pin, _)| !pin.is_call),
+                target => matches!(target, Target::Line(..)),
+            },
+            _ => self.offers(layout, *target) && (self.asks || !matches!(target, Target::Outcome(_))),
+        }
+    }
+
     fn stops(self, layout: &Layout, lane: usize) -> Vec<Target> {
         let stops = layout.stops(lane);
         if self.left.is_none() {
@@ -100,6 +115,14 @@ pub(super) enum Input {
     },
     /// A button of the card. The close button has no request.
     Choose(Option<Request>),
+    /// One of the things that lie under the finger.
+    Pick(Target),
+}
+
+impl From<Request> for Input {
+    fn from(request: Request) -> Self {
+        Self::Choose(Some(request))
+    }
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -141,6 +164,8 @@ pub(super) struct Hand {
     position: Option<usize>,
     /// The point at which a click has opened the menu of a line. A head stands for the far end of its line.
     pub menu_point: Option<Point>,
+    /// What lies under a finger that may mean several things. The card asks which.
+    pub rivals: Vec<Target>,
     press: Option<Press>,
     /// A command that has just moved to this tick, where it gets a new line.
     moved: Option<(Command, u64)>,
@@ -248,6 +273,7 @@ impl Hand {
             self.target = at_tick.map(|(pin, _)| Target::Pin(pin.line));
         }
         self.target.take_if(|target| layout.anchor(target).is_none());
+        self.rivals.retain(|target| layout.anchor(target).is_some());
     }
 
     pub fn handle_input(&mut self, input: Input, layout: &Layout, can: Abilities) -> Vec<Output> {
@@ -279,6 +305,11 @@ impl Hand {
                 outputs.extend(request.map(Output::Request));
                 return outputs;
             }
+            Input::Pick(target) => {
+                let at = self.menu_point.unwrap_or(Point::new(0.0, 0.0));
+                self.let_go();
+                return self.click(Some(target), at, true, layout, can);
+            }
         }
         Vec::new()
     }
@@ -287,6 +318,7 @@ impl Hand {
         self.edited.take_if(|id| target.and_then(Target::message) != Some(*id));
         self.has_moved_pin &= target == self.target;
         self.menu_point = None;
+        self.rivals.clear();
         self.target = target;
     }
 
@@ -345,9 +377,33 @@ impl Hand {
         if press.is_dragging {
             return self.make(press.edit, layout);
         }
-        let edit = press.target.and_then(Target::message).and_then(|id| can.edit_of_click(layout, id));
-        let along = layout.frame.split(press.start).0;
-        match press.target {
+        if !self.rivals.is_empty() {
+            return self.let_go();
+        }
+        // A tap on what is held, or on a hint's ring, leaves no doubt. Nor does one that closes a card.
+        let is_closing = |target: &Target| self.grip == Grip::Held && target.message().is_none();
+        let is_plain = |target: &Target| [self.target, can.hinted].contains(&Some(*target)) || is_closing(target);
+        let unsure = press.target.filter(|target| press.is_touch && !is_plain(target));
+        let rivals = unsure.map_or_default(|it| layout.rivals_of(it, press.start, &|it| can.wants(layout, it)));
+        if rivals.is_empty() {
+            return self.click(press.target, press.start, press.is_touch, layout, can);
+        }
+        let outputs = self.let_go();
+        *self = Self { rivals, grip: Grip::Held, menu_point: Some(press.start), ..Self::default() };
+        outputs
+    }
+
+    fn click(
+        &mut self,
+        target: Option<Target>,
+        at: Point,
+        is_touch: bool,
+        layout: &Layout,
+        can: Abilities,
+    ) -> Vec<Output> {
+        let edit = target.and_then(Target::message).and_then(|id| can.edit_of_click(layout, id));
+        let along = layout.frame.split(at).0;
+        match target {
             Some(target)
                 if can.commands
                     && can.tool == Tool::Cut
@@ -356,7 +412,7 @@ impl Hand {
                 vec![cut]
             }
             // A finger covers what it touches, so it sees the preview first, unless a drop is all that it can mean.
-            _ if edit.is_some() && (!press.is_touch || can.only_drops()) => {
+            _ if edit.is_some() && (!is_touch || can.only_drops()) => {
                 let mut outputs = self.let_go();
                 outputs.extend(self.make(edit, layout));
                 outputs
@@ -376,7 +432,7 @@ impl Hand {
             target => {
                 let outputs = self.hold(target);
                 let is_line = matches!(target, Some(Target::Line(..)));
-                self.menu_point = (is_line && layout.chart.has_columns()).then_some(press.start);
+                self.menu_point = (is_line && layout.chart.has_columns()).then_some(at);
                 outputs
             }
         }
@@ -429,25 +485,13 @@ impl Hand {
     }
 }
 
-/// An armed tool finds only its own kind of target, and the handles.
 fn pointed_at(layout: &Layout, at: Point, is_touch: bool, can: Abilities) -> Option<Target> {
     // Where time is squeezed, the hint's ring covers many ticks, and not all of them solve the puzzle.
     let is_on_ring = |target: &Target| layout.anchor(target).is_some_and(|ring| ring.distance(at) <= MOUSE_REACH);
     if can.hinted.as_ref().is_some_and(is_on_ring) {
         return can.hinted;
     }
-    let is_wanted = |target: &Target| match can.tool {
-        _ if matches!(target, Target::Handle(_)) => true,
-        Tool::Drop if can.edits => target.message().is_some(),
-        Tool::Cut if can.commands && target.message().is_some() => true,
-        tool if can.commands && tool.acts_on_nodes() => match *target {
-            // The box of a call is part of its client's line.
-            Target::Pin(line) => layout.chart.pin_of_line(line).is_some_and(|(pin, _)| !pin.is_call),
-            target => matches!(target, Target::Line(..)),
-        },
-        _ => can.offers(layout, *target) && (can.asks || !matches!(target, Target::Outcome(_))),
-    };
-    layout.target_among(at, if is_touch { FINGER_REACH } else { MOUSE_REACH }, &is_wanted)
+    layout.target_among(at, if is_touch { FINGER_REACH } else { MOUSE_REACH }, &|it| can.wants(layout, it))
 }
 
 /// Cuts or heals the link of a message, as of the tick at which it is sent.

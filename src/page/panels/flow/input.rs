@@ -19,7 +19,7 @@ pub(super) struct Handlers {
     pub sheet: NodeRef,
     pub onkeydown: Callback<KeyboardEvent>,
     pub onblur: Callback<FocusEvent>,
-    pub on_choice: Callback<Option<Request>>,
+    pub on_choice: Callback<Input>,
 }
 
 /// What the last render knew. The listeners outlive it.
@@ -98,7 +98,7 @@ impl Context {
             Some(key) if is_busy && key.key() == "Escape" => {
                 event.prevent_default();
                 event.stop_immediate_propagation();
-                self.choose(None);
+                self.choose(Input::Choose(None));
             }
             None if is_busy && !is_inside => self.send(Input::Cancel),
             _ => {}
@@ -106,12 +106,12 @@ impl Context {
     }
 
     /// A card that was opened by key hands the focus back, and the keys go on from its target.
-    fn choose(&self, request: Option<Request>) {
+    fn choose(&self, input: Input) {
         let root = self.viewport.root.cast::<HtmlElement>();
         let flow = root.as_ref().and_then(|root| root.parent_element());
         let is_by_key = flow.is_some_and(|flow| flow.query_selector(":focus-visible").is_ok_and(|it| it.is_some()));
         let target = self.hand.borrow().target;
-        self.send(Input::Choose(request));
+        self.send(input);
         if let Some(root) = root.filter(|_| is_by_key) {
             let mut hand = self.hand.borrow_mut();
             hand.target = target;
@@ -155,7 +155,7 @@ pub(super) fn use_input(
         sheet,
         onkeydown: Callback::from(move |event| on_key.on_key(&event)),
         onblur: Callback::from(onblur),
-        on_choice: Callback::from(move |request| context.choose(request)),
+        on_choice: Callback::from(move |input| context.choose(input)),
     }
 }
 

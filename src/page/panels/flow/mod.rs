@@ -446,7 +446,8 @@ fn under_hand(props: &FlowProps, layout: &Layout, hand: &Hand, lags: bool, can: 
         return render_shapes(&layout.rubber_band(&target, layout.place_of(tick)));
     }
     let selected = if let Some(Selection::Message(id)) = props.selection { Some(Target::Message(id)) } else { None };
-    let mut figures: Vec<_> = selected.iter().chain(&hand.target).map(|target| layout.highlight(target)).collect();
+    let picked = selected.iter().chain(&hand.target).chain(&hand.rivals);
+    let mut figures: Vec<_> = picked.map(|target| layout.highlight(target)).collect();
     figures.extend(hand.pointed_position(layout).filter(|_| !hand.is_dragging()).map(|it| layout.moment_line(it)));
     figures.extend(props.hinted_place().map(|(node, tick)| layout.marker(node, tick)));
     if !props.is_playing && props.has_cursor() {

@@ -97,6 +97,21 @@ fn a_click_drops_and_restores_but_a_finger_sees_the_preview_first() {
 }
 
 #[test]
+fn a_finger_on_several_things_is_asked_which_one_it_means() {
+    let mut bench = Bench::blue();
+    // Both prepares leave n1 at this point.
+    let start = Point::new(bench.layout.place_of(0) + 2.0, bench.layout.frame.lanes_start() + 34.0);
+    let tap = [Input::Down { at: start, is_touch: true }, Input::Up];
+    bench.can.tool = Tool::Drop;
+    assert_eq!(bench.send(tap.clone()), None);
+    assert_eq!(bench.hand.rivals, [Target::Message(0), Target::Message(1)]);
+    assert_eq!(bench.send(tap.clone()), None, "another tap only closes the choice");
+    assert_eq!(bench.hand.rivals, []);
+    bench.send(tap);
+    assert_eq!(bench.send([Input::Pick(Target::Message(1))]), Some(Request::Edit(Edit::Drop(1))));
+}
+
+#[test]
 fn dragging_an_arrowhead_delays_its_message_until_escape() {
     let mut bench = Bench::blue();
     assert_eq!(bench.drag(Target::Head(0), (10, 17), false, Input::Cancel), Some(Request::Pause));

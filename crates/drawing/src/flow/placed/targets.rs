@@ -45,6 +45,10 @@ fn has_chain(kind: ItemKind) -> bool {
 
 /// A hairline wins only if it is this much nearer than a proper arrow.
 const HAIRLINE_HANDICAP: f64 = 3.0;
+/// A finger may mean any arrow that passes this close to its middle.
+const FINGER_RADIUS: f64 = 9.0;
+/// A longer list would not fit a small phone.
+const MAX_OFFERED_ARROWS: usize = 5;
 
 impl Layout {
     #[cfg(test)]
@@ -56,23 +60,7 @@ impl Layout {
     pub fn target_among(&self, at: Point, reach: f64, is_wanted: &dyn Fn(&Target) -> bool) -> Option<Target> {
         let (along, across) = self.frame.split(at);
         let boxed = self.boxed_targets().map(|(target, area)| (area.distance(at) * 3.0 - 1.0, target));
-        let drawn = self
-            .chart
-            .arrows
-            .iter()
-            .zip(&self.ways)
-            .filter(|(arrow, _)| arrow.ink != Ink::Hidden && !self.chart.has_columns());
-        let arrows = drawn.filter_map(|(arrow, way)| {
-            let handicap = if arrow.ink == Ink::Hairline { HAIRLINE_HANDICAP } else { 0.0 };
-            if way.stop.is_some_and(|stop| arrow.is_dropped() && stop.distance(at) < CROSS_RADIUS + 3.0) {
-                return Some((-2.0, Target::Message(arrow.id)));
-            }
-            let distance = Segment { start: way.line.start, end: self.drawn_end(arrow, way) }.distance(at) + handicap;
-            let is_head =
-                arrow.arrival_step().is_some() && way.line.end.distance(at) < (way.line.length() / 3.0).min(16.0);
-            (distance < reach)
-                .then_some((distance, if is_head { Target::Head(arrow.id) } else { Target::Message(arrow.id) }))
-        });
+        let arrows = self.arrow_distances(at);
         // A walk-through grows at its end, so that is what a tap on a head means.
         let is_on_head = self.chart.has_columns() && along - self.frame.tier_start(along) < self.frame.heads_end();
         let tick = if is_on_head { self.chart.ticks[self.chart.last_step()] } else { self.tick_at(along) };
@@ -84,6 +72,41 @@ impl Layout {
         });
         let all = boxed.chain(arrows).chain(lanes).filter(|(distance, target)| *distance < reach && is_wanted(target));
         all.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, target)| target)
+    }
+
+    /// Returns all that a finger may mean where it has hit `nearest`, if that is more than one thing. The arrows come
+    /// first, in the order in which they are sent.
+    pub fn rivals_of(&self, nearest: Target, at: Point, is_wanted: &dyn Fn(&Target) -> bool) -> Vec<Target> {
+        let is_on_label = || self.boxed_targets().any(|(it, area)| it == nearest && area.distance(at) <= 0.0);
+        let mut arrows = Vec::from_iter(self.arrow_distances(at).filter(|(_, target)| is_wanted(target)));
+        arrows.sort_by(|one, other| one.0.total_cmp(&other.0));
+        let own = arrows.iter().find(|(_, it)| it.message() == nearest.message()).map(|(distance, _)| *distance);
+        let reach = match (nearest, own) {
+            (Target::Line(..) | Target::Outcome(_), _) => FINGER_RADIUS,
+            // A cross has a distance below zero.
+            (_, Some(own @ 0.0..)) if !is_on_label() => FINGER_RADIUS.max(own + FINGER_RADIUS / 2.0),
+            _ => return Vec::new(),
+        };
+        let near = arrows.iter().take_while(|(distance, _)| *distance <= reach).take(MAX_OFFERED_ARROWS);
+        let mut ids = Vec::from_iter(near.filter_map(|(_, target)| target.message()));
+        ids.sort_unstable();
+        let other = nearest.message().is_none().then_some(nearest);
+        let all = Vec::from_iter(ids.into_iter().map(Target::Message).chain(other));
+        if all.len() > 1 { all } else { Vec::new() }
+    }
+
+    fn arrow_distances(&self, at: Point) -> impl Iterator<Item = (f64, Target)> {
+        let all = self.chart.arrows.iter().zip(&self.ways);
+        all.filter(|(arrow, _)| arrow.ink != Ink::Hidden && !self.chart.has_columns()).map(move |(arrow, way)| {
+            let handicap = if arrow.ink == Ink::Hairline { HAIRLINE_HANDICAP } else { 0.0 };
+            if way.stop.is_some_and(|stop| arrow.is_dropped() && stop.distance(at) < CROSS_RADIUS + 3.0) {
+                return (-2.0, Target::Message(arrow.id));
+            }
+            let distance = Segment { start: way.line.start, end: self.drawn_end(arrow, way) }.distance(at) + handicap;
+            let is_head =
+                arrow.arrival_step().is_some() && way.line.end.distance(at) < (way.line.length() / 3.0).min(16.0);
+            (distance, if is_head { Target::Head(arrow.id) } else { Target::Message(arrow.id) })
+        })
     }
 
     fn boxed_targets(&self) -> impl Iterator<Item = (Target, Area)> {

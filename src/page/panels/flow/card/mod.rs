@@ -1,10 +1,11 @@
 //! The card that describes what the user points at, says what an edit would change, and offers buttons.
 
 mod puzzle;
+mod rivals;
 
 use super::Move;
 use super::charting::Charted;
-use super::hand::{Grip, Hand, Output, drop_or_restore, seek};
+use super::hand::{Grip, Hand, Input, Output, drop_or_restore, seek};
 use super::preview::Prospect;
 use super::viewport::Viewport;
 use super::{FlowProps, Request};
@@ -15,7 +16,7 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::parts::use_part;
 use crate::page::widgets::values::colored;
 use paxos_drawing::draw::px;
-use paxos_drawing::flow::{Chart, Layout, Narrator, Target};
+use paxos_drawing::flow::{Arrow, Chart, Layout, Narrator, Target};
 use paxos_drawing::stage::geometry::Point;
 use paxos_drawing::stage::message::kind_name;
 use paxos_engine::node::{NodeId, Role};
@@ -60,7 +61,7 @@ pub(super) struct Card {
 pub(super) struct CardButton {
     sign: Icon,
     name: AttrValue,
-    request: Request,
+    input: Input,
 }
 
 /// Where a card belongs, in the page's pixels within the viewport.
@@ -100,26 +101,34 @@ pub(super) fn use_card(
     let drag = hand.dragged_tick().map(|tick| (tick, dragged.clone()));
     let of =
         (hand.target, hand.grip, drag, layout.clone(), prospect, props.offer.takes_commands, props.tool, props.lang);
-    let card = use_memo((of, speaks), |((target, grip, drag, layout, prospect, ..), _)| {
-        let writer = Writer { props, layout, grip: *grip, prospect, words: FlowLabels::of(props.lang) };
-        let card = match (drag, (*target)?) {
-            (drag, target) if let Some(card) = writer.in_puzzle(target, drag.as_ref().map(|(tick, _)| *tick)) => card,
-            (Some((tick, dragged)), target) => writer.of_drag(target, *tick, dragged),
-            (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
-            (None, Target::Pin(line)) => writer.of_pin(line)?,
-            (None, Target::Line(node, tick)) => writer.of_line(node, tick)?,
-            (None, Target::Outcome(_)) => Card { notes: vec![writer.words.click_to_ask.to_owned()], ..Card::default() },
-            (None, Target::Handle(round)) => {
-                let words = RoundWords::of(props.lang);
-                let hint = if layout.chart.is_open(round) { words.click_to_close } else { words.click_to_open };
-                Card { notes: writer.notes(layout.chart.handle_title(round)?, Some(hint)), ..Card::default() }
+    let card =
+        use_memo((of, hand.rivals.clone(), speaks), |((target, grip, drag, layout, prospect, ..), rivals, _)| {
+            let writer = Writer { props, layout, grip: *grip, prospect, words: FlowLabels::of(props.lang) };
+            if !rivals.is_empty() {
+                return Some(Shared::new(writer.of_rivals(rivals)));
             }
-        };
-        let is_luck = matches!(prospect, Some(Prospect::Known(consequence, _)) if consequence.is_luck);
-        let colors = props.run.history.read(|history| history.value_colors());
-        let spoken = target.filter(|_| speaks).and_then(|target| part::panels(|| writer.spoken(chart, target)));
-        Some(Shared::new(Card { colors, is_luck, spoken, ..card }))
-    });
+            let card = match (drag, (*target)?) {
+                (drag, target) if let Some(card) = writer.in_puzzle(target, drag.as_ref().map(|(tick, _)| *tick)) => {
+                    card
+                }
+                (Some((tick, dragged)), target) => writer.of_drag(target, *tick, dragged),
+                (None, target @ (Target::Message(id) | Target::Head(id))) => writer.of_message(id, target)?,
+                (None, Target::Pin(line)) => writer.of_pin(line)?,
+                (None, Target::Line(node, tick)) => writer.of_line(node, tick)?,
+                (None, Target::Outcome(_)) => {
+                    Card { notes: vec![writer.words.click_to_ask.to_owned()], ..Card::default() }
+                }
+                (None, Target::Handle(round)) => {
+                    let words = RoundWords::of(props.lang);
+                    let hint = if layout.chart.is_open(round) { words.click_to_close } else { words.click_to_open };
+                    Card { notes: writer.notes(layout.chart.handle_title(round)?, Some(hint)), ..Card::default() }
+                }
+            };
+            let is_luck = matches!(prospect, Some(Prospect::Known(consequence, _)) if consequence.is_luck);
+            let colors = props.run.history.read(|history| history.value_colors());
+            let spoken = target.filter(|_| speaks).and_then(|target| part::panels(|| writer.spoken(chart, target)));
+            Some(Shared::new(Card { colors, is_luck, spoken, ..card }))
+        });
     (*card).clone()
 }
 
@@ -156,6 +165,11 @@ impl Writer<'_> {
         })
     }
 
+    fn route(&self, arrow: &Arrow) -> String {
+        let [from, to] = [arrow.name.from, arrow.name.to].map(|node| self.props.lang.name(node));
+        fill(self.words.route, &[("message", &self.layout.chart.title(arrow)), ("from", &from), ("to", &to)])
+    }
+
     /// Columns have no time axis.
     fn at_tick(&self, subject: String, tick: u64) -> String {
         match self.layout.chart.has_columns() {
@@ -173,7 +187,7 @@ impl Writer<'_> {
         edit.filter(|_| self.grip == Grip::Held && self.props.run.previewer.is_some()).map(|edit| CardButton {
             sign,
             name: name.into(),
-            request: Request::Edit(edit),
+            input: Request::Edit(edit).into(),
         })
     }
 
@@ -187,20 +201,12 @@ impl Writer<'_> {
         let hint = if is_dropped { words.click_to_restore } else { words.click_to_drop };
         let sign = if is_dropped { Icon::Undo } else { Icon::Bin };
         let name = if is_dropped { words.restore } else { words.drop_it };
-        let route = fill(
-            words.route,
-            &[
-                ("message", &self.layout.chart.title(arrow)),
-                ("from", &self.props.lang.name(arrow.name.from)),
-                ("to", &self.props.lang.name(arrow.name.to)),
-            ],
-        );
         let hint = match target {
             _ if self.props.tool == Tool::Cut => words.click_to_cut,
             Target::Head(_) if self.layout.chart.has_delays() => words.drag_to_delay,
             _ => hint,
         };
-        let mut notes = self.notes(route, edit.as_ref().map(|_| hint));
+        let mut notes = self.notes(self.route(arrow), edit.as_ref().map(|_| hint));
         if self.grip == Grip::Held && matches!(edit, Some(Edit::Drop(_))) && self.layout.chart.has_delays() {
             notes.push(words.drag_handle.to_owned());
         }
@@ -235,7 +241,7 @@ impl Writer<'_> {
                 Some(Command::Propose { .. }) => Icon::Plus,
                 _ => Icon::Replay,
             };
-            CardButton { sign, name: name.into(), request: Request::Give(tick, commands) }
+            CardButton { sign, name: name.into(), input: Request::Give(tick, commands).into() }
         };
         let moves = self.props.moves.as_ref().filter(|_| self.grip == Grip::Held)?;
         Some(moves.emit((target, tick)).into_iter().map(button).collect())
@@ -262,7 +268,7 @@ impl Writer<'_> {
             buttons.push(CardButton {
                 sign: Icon::Arrow,
                 name: FateWords::of(self.props.lang).follow.into(),
-                request: Request::AskWhy(event),
+                input: Request::AskWhy(event).into(),
             });
         }
         Some(Card { sentence, notes, buttons, ..Card::default() })
@@ -288,7 +294,7 @@ impl Writer<'_> {
         let tool = |sign, name: &'static str, tool| CardButton {
             sign,
             name: name.into(),
-            request: Request::Use(tool, Selection::Node(node), tick),
+            input: Request::Use(tool, Selection::Node(node), tick).into(),
         };
         let mut buttons = Vec::new();
         if let Some(moves) = self.moves(Selection::Node(node), tick) {
@@ -302,7 +308,7 @@ impl Writer<'_> {
                         &[("kind", &kind_name(step.line.kind, self.props.lang))],
                     )
                     .into(),
-                    request: Request::Open(Dialog::Step(step.into())),
+                    input: Request::Open(Dialog::Step(step.into())).into(),
                 }
             }));
             buttons.extend((state.up && state.is(Role::Proposer)).then(|| tool(Icon::Plus, propose, Tool::Propose)));
@@ -323,18 +329,18 @@ impl Writer<'_> {
         if let (Output::Request(go), false) =
             (seek(self.layout, self.layout.place_of(tick)), self.props.offer.hides_cursor)
         {
-            buttons.push(CardButton { sign: Icon::Arrow, name: words.go_here.into(), request: go });
+            buttons.push(CardButton { sign: Icon::Arrow, name: words.go_here.into(), input: go.into() });
         }
         if self.props.may_rename {
             let name = cast.rename.into();
-            buttons.push(CardButton { sign: Icon::Document, name, request: Request::Open(Dialog::Rename(node)) });
+            buttons.push(CardButton { sign: Icon::Document, name, input: Request::Open(Dialog::Rename(node)).into() });
         }
         // A frame shows the flow in place of the stage, which has the node's menu.
         if !self.props.offer.is_in_frame {
             buttons.push(CardButton {
                 sign: Icon::More,
                 name: words.more.into(),
-                request: Request::Inspect(node, tick),
+                input: Request::Inspect(node, tick).into(),
             });
         }
         Some(Card { notes, buttons, is_menu: true, ..Card::default() })
@@ -355,7 +361,7 @@ impl Writer<'_> {
 }
 
 pub(super) fn place(hand: &Hand, layout: &Layout, viewport: &Viewport) -> Option<CardPlace> {
-    let at = hand.menu_point.or(layout.anchor(&hand.target?));
+    let at = if hand.menu_point.is_some() { hand.menu_point } else { layout.anchor(&hand.target?) };
     let offset = viewport.offset();
     let scale = viewport.scale;
     let at = at.unwrap_or(Point::new(offset.x + viewport.size.0 / 2.0, offset.y));
@@ -369,7 +375,7 @@ pub(super) fn place(hand: &Hand, layout: &Layout, viewport: &Viewport) -> Option
 pub(super) struct CardBoxProps {
     pub card: Option<Shared<Card>>,
     pub place: Option<CardPlace>,
-    pub on_choice: Callback<Option<Request>>,
+    pub on_choice: Callback<Input>,
     pub lang: Lang,
     /// Whether the card takes the dock's place, unless it is a menu.
     pub is_docked: bool,
@@ -391,12 +397,12 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang, is_docked, is
     });
     use_effect_with((card.clone(), element.clone()), |(_, element)| focus_first_button(element));
     let content = card.as_ref().map(|card| {
-        let button = |(index, CardButton { sign, name, request }): (usize, &CardButton)| {
-            let request = request.clone();
+        let button = |(index, CardButton { sign, name, input }): (usize, &CardButton)| {
+            let input = input.clone();
             let is_harsh = *sign == Icon::Bin;
             let is_second = index == 1 && card.buttons[0].sign == Icon::Bin && card.buttons.len() == 2;
             let class = if card.is_menu { classes!("menu-item") } else { classes!("button", is_harsh.then_some("is-harsh"), is_second.then_some("is-second")) };
-            html! { <button type="button" {class} onclick={on_choice.reform(move |_| Some(request.clone()))}>{icon(*sign)}{name}</button> }
+            html! { <button type="button" {class} onclick={on_choice.reform(move |_| input.clone())}>{icon(*sign)}{name}</button> }
         };
         let class = classes!(
             "flow-card",
@@ -420,7 +426,7 @@ pub(super) fn CardBox(CardBoxProps { card, place, on_choice, lang, is_docked, is
                 {for card.buttons.iter().enumerate().map(button)}
                 if !card.buttons.is_empty() && !card.is_menu {
                     <button type="button" class="button quiet icon-button" aria-label={ActionLabels::of(*lang).close}
-                        onclick={on_choice.reform(|_| None)}>{icon(Icon::Close)}</button>
+                        onclick={on_choice.reform(|_| Input::Choose(None))}>{icon(Icon::Close)}</button>
                 }
             </div>
         }

@@ -29,21 +29,12 @@ impl Writer<'_> {
     }
 
     fn message_in_puzzle(&self, id: u32, left: &EditBudget) -> Option<Card> {
-        let words = self.words;
         let labels = MoveLabels::of(self.props.lang);
         let arrow = self.layout.chart.arrow(id)?;
         let offer = |edit: &Edit| message_offer(edit, self.props.lang);
         let edits = message_edits(&self.layout.chart, id, left);
         let hint = if edits.len() > 1 { Some(labels.click_to_choose) } else { edits.first().map(|edit| offer(edit).2) };
-        let route = fill(
-            words.route,
-            &[
-                ("message", &self.layout.chart.title(arrow)),
-                ("from", &self.props.lang.name(arrow.name.from)),
-                ("to", &self.props.lang.name(arrow.name.to)),
-            ],
-        );
-        let mut notes = self.notes(route, hint.filter(|_| self.props.run.previewer.is_some()));
+        let mut notes = self.notes(self.route(arrow), hint.filter(|_| self.props.run.previewer.is_some()));
         // Somebody who cannot see the picture needs the order of its messages.
         if self.grip == Grip::Keys {
             notes
