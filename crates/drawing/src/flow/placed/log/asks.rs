@@ -254,7 +254,12 @@ impl Asker<'_> {
             let far = arrow.from.abs_diff(arrow.to).min(6) as f64;
             let scale = if frame.is_vertical { 0.7 } else { frame.magnification() };
             let comfortable = (26.0 + 12.0 * far) * if grows && arrow.is_open { 2.0 } else { 1.0 };
-            let least = if arrow.is_open { 14.0 + 6.0 * far } else { 10.0 + 5.0 * far };
+            let least = match arrow.is_open {
+                // If time runs down, flatter arrows would be a tangle. Only a puzzle must not scroll.
+                true if frame.is_vertical && chart.own_lines.is_none() => 30.0 + 16.0 * far,
+                true => 14.0 + 6.0 * far,
+                false => 10.0 + 5.0 * far,
+            };
             self.add(from, to, [least * scale, comfortable * scale], true);
             let Some((flag, length)) =
                 arrow.flag.as_ref().filter(|it| it.is_needed).zip(flags::length(chart, frame, arrow))
