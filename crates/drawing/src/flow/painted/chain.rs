@@ -5,6 +5,7 @@ use super::paint::{Depth, Painter, Sheet, Tense, line};
 use crate::area::Area;
 use crate::brush::{Brush, Paint};
 use crate::figure::{Emphasis, Figure, FigureText, circle};
+use crate::flow::placed::frame::Row;
 use crate::flow::placed::layout::Layout;
 use crate::flow::placed::numbers::NUMBER_RADIUS;
 use crate::flow::placed::tags::{Tag, TagKind};
@@ -103,6 +104,10 @@ impl Layout {
         let lanes: Vec<f64> = ghost.nodes.iter().map(|node| frame.lanes[self.chart.lane_of(*node)]).collect();
         let block = frame.block(&self.chart, &self.ghost_label(ghost, value.as_ref(), tense), 54.0);
         let label = self.ghost_area(place, frame.length_of(&block) + 12.0).filter(|_| !block.is_empty());
+        // Without its words, the line would be a riddle.
+        if label.is_none() && !frame.is_bare() {
+            return Figure::default();
+        }
         let ends = || lanes.iter().copied().chain(label.map(|area| frame.split(area.middle).1));
         let [from, to] =
             [ends().fold(frame.breadth, f64::min), ends().fold(0.0, f64::max)].map(|at| frame.point(place, at));
@@ -136,21 +141,20 @@ impl Layout {
         })
     }
 
-    /// Returns a box in the outermost row that is free, or else in one that has no outcome there.
+    /// Returns a box in the outermost row that is free. It begins at the place, or else ends there.
     fn ghost_area(&self, place: f64, length: f64) -> Option<Area> {
         let frame = &self.frame;
         // Among columns, the new outcome stands to the right.
         let lead = if self.chart.has_columns() && !frame.is_vertical { length - 8.0 } else { 8.0 };
         let tier = frame.tier_start(place);
-        let start = (place - lead).min(tier + self.length / frame.tiers as f64 - length - 2.0).max(tier);
-        let rows = frame.rows.near.iter().rev().chain(&frame.rows.far);
-        let areas = rows
-            .map(|row| frame.area(start, length, row.middle, if frame.is_vertical { row.size - 4.0 } else { 22.0 }));
-        let meets = |area: &Area, is_wanted: fn(&Tag) -> bool| {
-            self.tags.iter().any(|tag| is_wanted(tag) && tag.area.meets(area))
-        };
-        let free = areas.clone().find(|area| !meets(area, |_| true));
-        free.or_else(|| areas.clone().find(|area| !meets(area, |tag| matches!(tag.kind, TagKind::Outcome(_)))))
+        let start = |lead: f64| (place - lead).min(tier + self.length / frame.tiers as f64 - length - 2.0).max(tier);
+        let mut areas = [lead, length - lead].into_iter().flat_map(|lead| {
+            let breadth = |row: &Row| if frame.is_vertical { row.size - 4.0 } else { 22.0 };
+            let rows = frame.rows.near.iter().rev().chain(&frame.rows.far);
+            rows.map(move |row| frame.area(start(lead), length, row.middle, breadth(row)))
+        });
+        let taken = || self.tags.iter().map(|tag| tag.area).chain(self.log.handles.iter().map(|handle| handle.area));
+        areas.find(|area| !taken().any(|other| other.meets(area)))
     }
 }
 

@@ -160,7 +160,9 @@ impl Layout {
             let words_end = edge + to - from + 5.0;
             let covered = self.items[lane].iter().map(|item| frame.extent(&item.area)).rfind(|it| it.0 < words_end);
             let length = covered.map_or(words_end, |(_, end)| words_end.max(end + 1.0)) - edge;
-            if ribbon.spans.get(next).is_none_or(|next| edge + length < self.scale.steps[next.step]) {
+            let bed = frame.area(edge, length, frame.lanes[lane], frame.thickness - 1.0);
+            let is_free = !self.tags.iter().any(|tag| tag.area.meets(&bed));
+            if is_free && ribbon.spans.get(next).is_none_or(|next| edge + length < self.scale.steps[next.step]) {
                 // An outline must stay whole.
                 let is_outline = matches!(span.look, Look::Waiting | Look::Expired);
                 let area =

@@ -7,6 +7,14 @@ use paxos_session::why::{Chain, Fact, Link};
 
 pub(crate) const NUMBER_RADIUS: f64 = 10.0;
 
+/// Iterates over places near a point, the nearest first.
+fn around(middle: Point) -> impl Iterator<Item = Point> {
+    let directions =
+        [(0.0, -1.0), (-1.0, 0.0), (1.0, 0.0), (0.0, 1.0), (-0.7, -0.7), (0.7, -0.7), (-0.7, 0.7), (0.7, 0.7)];
+    let ring = move |far: f64| directions.map(|(x, y)| Point::new(middle.x + far * x, middle.y + far * y));
+    [10.0, 20.0, 30.0, 42.0].into_iter().flat_map(ring)
+}
+
 impl Layout {
     /// Returns the place of each link's number, unless the picture lacks its event.
     pub fn number_places(&self, chain: &Chain) -> Vec<Option<Point>> {
@@ -18,7 +26,9 @@ impl Layout {
             let is_free = |at: &Point| is_apart(at) && is_inside(at);
             let wanted = self.places_for(link);
             let free = || wanted.iter().copied().filter(is_free);
-            let place = free().find(|at| !self.covers_words(*at)).or(free().next()).or(wanted.first().copied());
+            let nearby = wanted.first().into_iter().flat_map(|best| around(*best)).filter(is_free);
+            let is_clear = |at: &Point| !self.covers_words(*at) && self.frame.split(*at).0 >= self.frame.gutter;
+            let place = free().chain(nearby).find(is_clear).or(free().next()).or(wanted.first().copied());
             places.push(place);
         }
         places
