@@ -25,6 +25,7 @@ const UPRIGHT_GUTTER: f64 = 42.0;
 pub(crate) const WIDE_TAIL: f64 = 150.0;
 pub(crate) const SITE_SIZE: f64 = 11.0;
 const AXIS_HEIGHT: f64 = 16.0;
+const UPRIGHT_AXIS_WIDTH: f64 = 26.0;
 const ROW_HEIGHT: f64 = 26.0;
 /// The outermost row of a tall picture holds two lines.
 const TALL_ROW_HEIGHT: f64 = 40.0;
@@ -265,7 +266,8 @@ impl Frame {
             _ => (34.0, 11.0),
         };
         let margin = if is_bare { ((width - thickness) / 2.0 - MAX_PITCH).max(12.0) } else { COLUMN_WIDTH };
-        let left = if lanes.len() <= 3 { margin } else { 4.0 };
+        let axis = if chart.saved.is_some() { UPRIGHT_AXIS_WIDTH } else { 0.0 };
+        let left = axis + if lanes.len() <= 3 { margin } else { 4.0 };
         let pitch = ((width - left - margin - thickness) / gaps).max(thickness + 14.0).floor();
         let middles: Vec<f64> = (0..lanes.len()).map(|lane| left + thickness / 2.0 + pitch * lane as f64).collect();
         let right = middles[lanes.len() - 1] + thickness / 2.0;
@@ -276,14 +278,14 @@ impl Frame {
             is_vertical: true,
             gutter: UPRIGHT_GUTTER,
             length: height,
-            tail: if is_bare { 56.0 } else { 44.0 },
+            tail: if is_bare && height >= 340.0 { 56.0 } else { 44.0 },
             breadth: width.max(right + margin),
             is_large,
             thickness,
             font,
-            rows: BySide { near: column(0.0, left), far: column(right, margin) },
+            rows: BySide { near: column(axis, left - axis), far: column(right, margin) },
             lanes: middles,
-            axis: None,
+            axis: (axis > 0.0).then_some(2.0),
             handle_row: None,
             znode_rows: Vec::new(),
             head: if is_bare { 19.0 } else { 22.0 },
