@@ -398,6 +398,7 @@ fn draw_flow(
         Some(chain) => Layout::around_chain(chart.clone(), frame, chain),
         None => Layout::new(chart.clone(), frame),
     };
+    let layout = layout.without_controls();
     let (frame, view, panel) = (&layout.frame, run.view(), pen.palette.panel);
     let (seen, across) = frame.measure(Point::new(width, height - top));
     let outcome = chain.and_then(|chain| layout.number_places(chain).into_iter().flatten().next_back());

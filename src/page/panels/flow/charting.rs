@@ -230,6 +230,15 @@ pub(super) fn use_layout(props: &FlowProps, viewport: &Viewport, opened: &Opened
     }
 }
 
+#[hook]
+pub(super) fn use_controls(charted: Charted, has_controls: bool) -> Charted {
+    let layout = use_memo((charted.layout.clone(), has_controls), |(layout, has_controls)| match has_controls {
+        true => layout.clone(),
+        false => Shared::new(Layout::clone(layout).without_controls()),
+    });
+    Charted { layout: (*layout).clone(), ..charted }
+}
+
 /// Lays out a puzzle without its edits.
 #[hook]
 fn use_untouched_layout(props: &FlowProps, opening: &Opening, viewport: &Viewport, zoom: f64) -> Rc<Option<Layout>> {

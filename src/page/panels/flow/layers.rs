@@ -97,12 +97,19 @@ pub(super) struct AllMessagesProps {
     pub onclick: Callback<MouseEvent>,
 }
 
+impl AllMessagesProps {
+    pub fn is_offered(&self) -> bool {
+        let hides_some = || self.layout.chart.arrows.iter().any(|it| self.is_on || it.ink == Ink::Hidden);
+        self.layout.frame.switch_place().is_some() && hides_some()
+    }
+}
+
 /// The switch that opens every round. It stands where the row of the handles begins.
 #[component]
-pub(super) fn AllMessages(AllMessagesProps { layout, scale, is_on, lang, onclick }: &AllMessagesProps) -> Html {
+pub(super) fn AllMessages(props: &AllMessagesProps) -> Html {
+    let AllMessagesProps { layout, scale, is_on, lang, onclick } = props;
     let button = use_node_ref();
-    let place =
-        layout.frame.switch_place().filter(|_| layout.chart.arrows.iter().any(|it| *is_on || it.ink == Ink::Hidden));
+    let place = layout.frame.switch_place().filter(|_| props.is_offered());
     // The page's policy forbids a `style` attribute.
     use_effect_with((button.clone(), place.map(|at| at.y * scale)), |(button, top)| {
         if let Some((button, top)) = button.cast::<HtmlElement>().zip(*top) {

@@ -1,11 +1,13 @@
 //! The menu in the flow's corner, which finds the deciding messages, zooms, and saves the picture.
 
+use super::layers::AllMessagesProps;
 use super::{FlowProps, Request};
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::menu::{Menu, MenuPanel};
 use paxos_export::picture::{SvgOptions, spacetime_svg};
 use paxos_i18n::flow::FlowLabels;
+use paxos_i18n::logs::RoundWords;
 use paxos_i18n::spacetime::SpaceTimeWords;
 use yew::prelude::*;
 
@@ -13,7 +15,12 @@ use yew::prelude::*;
 pub(super) const ZOOMS: [f64; 6] = [1.0, 1.6, 2.5, 4.0, 8.0, 16.0];
 
 /// `zoom` is an index into [`ZOOMS`].
-pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>, has_deciders: bool) -> Html {
+pub(super) fn menu(
+    props: &FlowProps,
+    zoom: &UseStateHandle<usize>,
+    has_deciders: bool,
+    all_messages: Option<AllMessagesProps>,
+) -> Html {
     let is_marked = props.marks_deciders;
     let toggle = props.on_request.reform(move |_| Request::MarkDeciders(!is_marked));
     let history = props.run.history.clone();
@@ -39,6 +46,11 @@ pub(super) fn menu(props: &FlowProps, zoom: &UseStateHandle<usize>, has_deciders
         };
         html! {
             <>
+                if let Some(AllMessagesProps { is_on, onclick, .. }) = &all_messages {
+                    <button type="button" class="menu-item" data-closes="" aria-pressed={is_on.to_string()} {onclick}>
+                        {RoundWords::of(lang).all_messages}
+                    </button>
+                }
                 if has_deciders {
                     <button type="button" class="menu-item" data-closes="" aria-pressed={is_marked.to_string()} onclick={toggle.clone()}>
                         {FlowLabels::of(lang).find_deciders}

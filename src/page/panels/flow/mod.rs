@@ -182,7 +182,9 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let opened = use_state_eq(charting::Opened::default);
     let viewport = use_viewport();
     let zoom = use_state_eq(|| 0);
+    let is_touched = use_state_eq(|| !props.offer.is_in_frame || props.board.is_some());
     let charted = charting::use_layout(props, &viewport, &opened, menu::ZOOMS[*zoom]);
+    let charted = charting::use_controls(charted, *is_touched);
     charting::use_stepping(props, &charted, &opened);
     charting::use_report(props, &charted, &opened);
     let has_all_messages = opened.has_all_messages(props);
@@ -240,8 +242,25 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let is_docked = props.inquiry.is_some() && props.offer.docks_card && !layout.frame.is_vertical;
     // The listeners stay with their elements, so the children below must keep their number.
     let class = classes!("flow", look(props, &layout), hand.borrow().class(), is_busy.then_some("is-busy"));
+    let touch = Callback::from(move |()| is_touched.set(true));
+    // A finger must not hit a handle that appears under it.
+    let onpointerover = touch.filter_reform(|event: PointerEvent| (event.pointer_type() == "mouse").then_some(()));
+    let onpointerover = Callback::from(move |event| _ = onpointerover.emit(event));
+    let all_messages = layers::AllMessagesProps {
+        layout: layout.clone(),
+        scale,
+        is_on: has_all_messages,
+        lang: props.lang,
+        onclick: Callback::from(move |_| opened.set(charting::Opened::with_all_messages(!has_all_messages))),
+    };
+    // If time runs down, the menu has the only free corner, and so holds the switch. A puzzle has no menu there.
+    let (switch, item) = match layout.frame.is_vertical && props.board.is_none() {
+        true => (None, Some(all_messages).filter(layers::AllMessagesProps::is_offered)),
+        false => (Some(all_messages), None),
+    };
+    let has_deciders = props.run.previewer.is_some() && props.board.is_none() && !layout.chart.arrows.is_empty();
     html! {
-        <div {class}>
+        <div {class} {onpointerover} onpointerup={touch.reform(drop)} onfocusin={touch.reform(drop)}>
             <div ref={viewport.root.clone()} class="flow-scroll" tabindex="0" role="application" aria-label={words.name}
                 aria-description={words.keys} onscroll={viewport.onscroll.clone()} onkeydown={input.onkeydown.clone()} onblur={input.onblur.clone()}>
                 <div class="flow-sheet" ref={input.sheet.clone()}>
@@ -260,11 +279,10 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
             if layout.chart.arrows.is_empty() && layout.chart.pins.is_empty() {
                 <p class="flow-empty">{if props.next_steps.is_some() { CastWords::of(props.lang).first_step } else { words.empty }}</p>
             }
-            <layers::AllMessages layout={layout.clone()} {scale} is_on={has_all_messages} lang={props.lang}
-                onclick={move |_| opened.set(charting::Opened::with_all_messages(!has_all_messages))} />
+            if let Some(props) = switch { <layers::AllMessages ..props /> }
             {text}
             {deciders.legend(props.lang)}
-            {menu::menu(props, &zoom, props.run.previewer.is_some() && props.board.is_none() && !layout.chart.arrows.is_empty())}
+            {menu::menu(props, &zoom, has_deciders, item)}
             <card::CardBox {card} place={card::place(&hand.borrow(), &shown, &viewport)} on_choice={input.on_choice.clone()} lang={props.lang}
                 {is_docked} is_hidden={is_behind_chain} />
         </div>
@@ -344,6 +362,7 @@ fn look(props: &FlowProps, layout: &Layout) -> Classes {
     classes!(
         shape,
         layout.chart.has_columns().then_some("has-columns"),
+        layout.chart.has_rounds().then_some("has-rounds"),
         frame.wraps().then_some("is-wrapped"),
         (frame.log_slots() > 0).then(|| format!("has-{}-slots", frame.log_slots())),
         (!has_cover(props)).then_some("is-over"),

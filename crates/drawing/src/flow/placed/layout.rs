@@ -181,6 +181,14 @@ impl Layout {
         layout
     }
 
+    /// Leaves out the handles and the grips, and moves nothing. A figure looks like this until its reader touches it.
+    #[must_use]
+    pub fn without_controls(mut self) -> Self {
+        self.log.handles.clear();
+        self.chart.has_grips = false;
+        self
+    }
+
     /// Returns the width and the height.
     pub fn size(&self) -> Point {
         let Point { x, y } = self.size_without_notes();
