@@ -27,6 +27,8 @@ pub mod shown;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
+mod touch_tests;
+#[cfg(test)]
 mod walk_through_tests;
 mod wording;
 

@@ -11,7 +11,9 @@ use crate::points::Point;
 use paxos_i18n::phrases::Form;
 
 /// The places between two lanes at which a name is tried.
-const SHARES: [f64; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.24, 0.76];
+const SHARES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.24, 0.76, 0.17, 0.83];
+/// In each later pass, a name may move aside for those after it.
+const PASSES: usize = 3;
 
 /// Returns the words of a name, and the size of the whole name.
 fn name_of(chart: &Chart, arrow: &Arrow, frame: &Frame) -> (Block, Point) {
@@ -32,18 +34,22 @@ impl Layout {
     /// A drop's cross takes the place of the name, so that it appears under the finger.
     pub(super) fn place_every_name(&mut self, earlier: Option<&Self>) {
         let bars = self.chart.outcomes.iter().filter(|_| self.frame.is_bare()).map(|outcome| self.bar(outcome));
-        let mut taken: Vec<Area> = bars.flat_map(|bar| [bar.area, bar.title]).collect();
-        for index in 0..self.ways.len() {
+        let bars: Vec<Area> = bars.flat_map(|bar| [bar.area, bar.title]).collect();
+        let known = |arrow: &Arrow| {
+            earlier.and_then(|it| it.ways[it.chart.arrows.iter().position(|it| it.name == arrow.name)?].name)
+        };
+        let known = Vec::from_iter(self.chart.arrows.iter().map(known));
+        for index in (0..PASSES).flat_map(|_| 0..known.len()) {
             let arrow = &self.chart.arrows[index];
-            let known =
-                earlier.and_then(|it| it.ways[it.chart.arrows.iter().position(|it| it.name == arrow.name)?].name);
+            let others = self.ways.iter().enumerate().filter(|(other, _)| *other != index);
+            let names = others.filter_map(|(other, way)| Some(self.name_area(other, way.name?)));
+            let taken = Vec::from_iter(names.chain(bars.iter().copied()));
             let gaps = arrow.from.abs_diff(arrow.to);
             let shares =
                 SHARES.into_iter().flat_map(|share| (0..gaps).map(move |gap| (gap as f64 + share) / gaps as f64));
-            let Some(share) = known.or_else(|| shares.min_by_key(|share| self.cost(index, *share, &taken))) else {
+            let Some(share) = known[index].or_else(|| shares.min_by_key(|it| self.cost(index, *it, &taken))) else {
                 continue;
             };
-            taken.push(self.name_area(index, share));
             let way = &mut self.ways[index];
             way.name = Some(share);
             if arrow.is_dropped() {
@@ -79,7 +85,8 @@ impl Layout {
         let others = self.ways.iter().enumerate().filter(|(other, _)| *other != index);
         let crossing = others.filter(|(_, way)| clear.is_crossed_by(way.line)).count();
         let is_on_ribbon = (0..self.frame.lanes.len()).any(|lane| self.lane_area(lane).meets(&area));
-        10 * taken.iter().filter(|other| other.meets(&clear)).count() + 2 * usize::from(is_on_ribbon) + crossing
+        let meeting = |area: &Area| taken.iter().filter(|other| other.meets(area)).count();
+        30 * meeting(&area) + 10 * meeting(&clear) + 2 * usize::from(is_on_ribbon) + crossing
     }
 
     fn lane_area(&self, lane: usize) -> Area {

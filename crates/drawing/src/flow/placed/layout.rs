@@ -503,8 +503,9 @@ fn needs(chart: &Chart, frame: &Frame, detail: Detail) -> Vec<Need> {
         steps_by_lane[arrow.from].push(arrow.sent);
         if let Some(step) = arrow.arrival_step() {
             steps_by_lane[arrow.to].push(step);
-            // Even an instant message leans forwards.
-            needs.push(Need { from: arrow.sent, to: step, length: 12.0 });
+            // Even an instant message leans forwards. On a phone's puzzle, it also carries its name.
+            let length = if frame.is_vertical && frame.is_bare() { 30.0 } else { 12.0 };
+            needs.push(Need { from: arrow.sent, to: step, length });
         }
     }
     let apart = if chart.is_crowded() {

@@ -105,6 +105,7 @@ impl Frame {
         let pitch = pitch_with(plan, room).clamp(PITCHES.start, PITCHES.end).floor();
         let is_large = chart.is_sparse && width >= MIN_LARGE_WIDTH && pitch >= 90.0;
         let thickness = if is_large { 38.0 } else { thickness(pitch) };
+        let pitch = if is_large { pitch.min(((room - plan.margins() - thickness) / gaps).floor()) } else { pitch };
         let used = plan.margins() + thickness + pitch * gaps;
         let mut rows = Stack { edge: top + ((room - used) / 2.0).max(0.0).floor() };
         let mut near: Vec<Row> = plan.near.iter().rev().map(|size| rows.next(*size)).collect();
@@ -163,10 +164,14 @@ impl Frame {
         let count = chart.lanes.len() as f64;
         let has_logs = shows_logs(chart) && height >= MIN_UPRIGHT_LOG_HEIGHT;
         let logs = has_logs.then_some(UPRIGHT_GUTTER..UPRIGHT_GUTTER + UPRIGHT_LOG_LENGTH);
-        let room = width - TARGET_SIZE - 2.0;
-        let pitch = (room / count).clamp(38.0, 110.0).floor();
-        let thickness = (pitch - if count > 6.0 { 4.0 } else { 14.0 }).clamp(34.0, 62.0);
-        let first = TARGET_SIZE + ((room - pitch * count) / 2.0).max(0.0).floor() + pitch / 2.0;
+        // A puzzle of few arrows has no handles, and no menu.
+        let has_margin = !(chart.is_sparse && chart.own_lines.is_some());
+        let left = if has_margin { TARGET_SIZE } else { 2.0 };
+        let room = width - left - 2.0;
+        let pitch = (room / count).clamp(38.0, if has_margin { 110.0 } else { 130.0 }).floor();
+        let thickness =
+            (pitch - if count > 6.0 { 4.0 } else { 14.0 }).clamp(34.0, if has_margin { 62.0 } else { 56.0 });
+        let first = left + ((room - pitch * count) / 2.0).max(0.0).floor() + pitch / 2.0;
         let margin = Row { middle: TARGET_SIZE / 2.0, size: TARGET_SIZE };
         Self {
             is_vertical: true,
@@ -174,13 +179,13 @@ impl Frame {
             length: height,
             tail: 30.0,
             breadth: width.max(first + pitch * (count - 0.5)),
-            is_large: chart.is_sparse && count <= 3.0,
+            is_large: chart.is_sparse && count <= 4.0,
             thickness,
             font: 11.0,
             lanes: (0..chart.lanes.len()).map(|lane| first + pitch * lane as f64).collect(),
             rows: BySide { near: vec![margin], far: Vec::new() },
             axis: (chart.saved.is_some() && !chart.is_walk_through).then_some(2.0),
-            handle_row: Some(margin),
+            handle_row: has_margin.then_some(margin),
             znode_rows: Vec::new(),
             head: 22.0,
             tiers: 1,

@@ -25,8 +25,8 @@ use words::Phrasings;
 
 /// Beyond a comfort of 1, spare room goes only to arrows and waits.
 const MAX_COMFORT: f64 = 3.2;
-/// A walk-through has few messages and names each of them, so it may have this many times as much comfort.
-const WALK_THROUGH_ROOM: f64 = 3.0;
+/// A picture that has few messages and names each of them may have this many times as much comfort.
+const FEW_ARROWS_ROOM: f64 = 3.0;
 /// A picture that is far too long for its window gets this much comfort.
 const SCROLLING_COMFORT: f64 = 0.6;
 const MAX_NAMED_WRITES: usize = 4;
@@ -105,7 +105,7 @@ impl Draft {
     fn most_comfort(&self) -> f64 {
         let grows = self.frame.is_vertical || self.chart.log.as_ref().is_some_and(|log| log.grows);
         let most = if grows { 1.0 } else { MAX_COMFORT };
-        if self.chart.is_walk_through { WALK_THROUGH_ROOM * most } else { most }
+        if self.chart.is_walk_through || self.chart.is_sparse { FEW_ARROWS_ROOM * most } else { most }
     }
 
     /// Returns the roomiest places that fit, if any do. The first points stay at the `kept` places.
@@ -157,7 +157,8 @@ impl Draft {
         layout.items = (0..layout.chart.lanes.len()).map(|lane| layout.place_cells(lane)).collect();
         layout.tags = layout.place_labels();
         layout.place_words(&phrasings, true);
-        if layout.frame.is_large {
+        // If time runs down, the lanes are too close for a name on each arrow.
+        if layout.frame.is_large && !layout.frame.is_vertical {
             layout.place_every_name(None);
             layout.tags.extend(layout.every_name());
         } else {

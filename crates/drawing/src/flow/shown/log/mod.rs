@@ -126,6 +126,9 @@ impl Telling {
         }
         chart.outcomes.sort_by_key(|outcome| (outcome.step, outcome.kind != OutcomeKind::Win));
         if !chart.shows_entries() {
+            // Without its entry, the commit of a no-op would be a row of unexplained dots.
+            let is_commit = |kind| matches!(kind, OutcomeKind::Commit | OutcomeKind::ColumnCommit);
+            chart.outcomes.retain(|outcome| !is_commit(outcome.kind) || outcome.value.is_some());
             chart.log = Some(LogMarks { columns: Vec::new(), stores: Vec::new(), ..self.log });
         } else {
             chart.log = Some(self.log);
