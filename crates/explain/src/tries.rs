@@ -146,7 +146,8 @@ fn what_happened(run: &Session, puzzle: &PuzzleView, chain: Option<&Chain>, lang
     let words = PuzzleLabels::of(lang);
     let writer = ChainWriter::for_settings(&run.scenario().settings, lang);
     if let Some(value) = lone_value(puzzle).filter(|_| !writer.protocol.keeps_log()) {
-        return fill(words.only_one, &[("value", &writer.wording().value(value.as_str()))]);
+        let only_one = fill(words.only_one, &[("value", &writer.wording().value(value.as_str()))]);
+        return joined(lang, &fate_of_rival(run, puzzle, value, writer).unwrap_or_default(), &only_one);
     }
     let facts = plain_sentence(run, &missed_facts(puzzle), lang);
     if !changes_nothing(run, puzzle) {
@@ -156,6 +157,25 @@ fn what_happened(run: &Session, puzzle: &PuzzleView, chain: Option<&Chain>, lang
     let is_late = last.zip(puzzle.first_effect).is_some_and(|(last, effect)| last.step.event < effect);
     let template = if is_late { words.too_late } else { words.unchanged };
     fill(template, &[("facts", &facts.trim_end_matches(['.', '。'])), ("count", &puzzle.edit_count())])
+}
+
+/// Says how far the proposer of the other wanted value has got.
+fn fate_of_rival(run: &Session, puzzle: &PuzzleView, chosen: &Value, writer: ChainWriter) -> Option<String> {
+    let (words, outline) = (PuzzleLabels::of(writer.lang), run.outline());
+    let history = outline.history()?;
+    let (rival, _) = wanted_values(puzzle).into_iter().find(|(value, _)| *value != chosen)?;
+    let proposer = history.commands().iter().find_map(|it| match it.command {
+        Command::Propose { node, value, .. } if value == rival => Some(*node),
+        _ => None,
+    })?;
+    let accepts = history.messages().filter(|it| it.name.from == proposer && it.name.label.kind == Kind::Accept);
+    let template = match accepts.last().map(|it| it.content.value.as_ref() == Some(rival)) {
+        None => words.rival_stalls,
+        Some(false) => words.rival_gives_in,
+        Some(true) => words.rival_lacks_votes,
+    };
+    let [rival, chosen] = [rival, chosen].map(|value| writer.wording().value(value.as_str()));
+    Some(fill(template, &[("node", &writer.lang.name(proposer)), ("rival", &rival), ("value", &chosen)]))
 }
 
 pub fn joined(lang: Lang, first: &str, second: &str) -> String {

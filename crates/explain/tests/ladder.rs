@@ -243,9 +243,17 @@ fn a_try_that_gets_one_of_two_values_chosen_says_so() {
         let report = Report::new(&run, &run.puzzle().expect("a puzzle"), None, Lang::EN);
         (report.instead, report.has_only_swapped)
     };
-    let only = |value| format!("Only “{value}” is chosen, and the goal needs both values.");
-    assert_eq!(said("overturn", "lose n1->n2 accept"), (only("green"), true));
-    assert_eq!(said("blank-disk", "at 160 wipe n2"), (only("blue"), false));
+    let only = |fate, value| format!("{fate} Only “{value}” is chosen, and the goal needs both values.");
+    assert_eq!(
+        said("overturn", "lose n1->n2 accept"),
+        (only("n1 asks for votes for “blue”, and gets too few.", "green"), true)
+    );
+    assert_eq!(
+        said("blank-disk", "at 160 wipe n2"),
+        (only("n3 hears of a vote for “blue”, and gives in.", "blue"), false)
+    );
+    let stalled = only("n3 never gets to ask for votes for “green”.", "blue");
+    assert_eq!(said("overturn", "lose n2->n3 promise"), (stalled, false));
 }
 
 #[test]

@@ -134,7 +134,7 @@ impl Try {
         self.coach.standing.is_won() && self.sweep.line.is_none()
     }
 
-    /// Such a try gets one sentence, and no steps.
+    /// Such a try gets no steps.
     fn is_idle_miss(&self) -> bool {
         self.report.is_idle && !self.coach.standing.is_won()
     }

@@ -112,7 +112,6 @@ impl Try {
                 let claim = self
                     .claim()
                     .map(|_| html! { <span class="visually-hidden">{" "}{ReaderWords::of(lang).may_claim}</span> });
-                let edits = (self.is_large || !self.is_idle_miss()).then_some(edits);
                 html! { <><strong>{words.failed}</strong>{" "}{edits}{self.sentences(&report.instead)}{claim}</> }
             }
             Standing::Open if report.has_only_swapped => html! { <strong>{self.sentences(&report.instead)}</strong> },
