@@ -84,11 +84,13 @@ impl AppState {
         let is_moved = !consequence.is_luck && !matches!(consequence.change, Change::Nothing(_));
         let has_chain = consequence.is_caused() || is_moved && self.route.is_embedded;
         // Playback would close the chain at once.
-        let is_added = matches!(edit, Edit::Add(..));
+        let is_added = matches!(edit, Edit::Add(..)) && !self.route.is_embedded;
         if was_playing && (is_added || !has_chain) && self.page.shown.view.next_tick.is_some() {
             self.start_playing();
         }
+        // A figure would play under its author's caption, which the edit may have made false.
         if let Edit::Add(tick, command) = &edit
+            && !self.route.is_embedded
             && *tick >= self.page.shown.view.moment.tick
         {
             self.play_consequences(command);

@@ -15,6 +15,7 @@ use std::rc::Rc;
 
 pub const CASES: &[Case] = cases![
     a_readers_edit_gets_its_chain_and_a_way_back,
+    a_readers_crash_gets_a_headline_and_plays_nothing,
     an_author_opens_a_figure_on_a_chain,
     a_short_flow_fits_a_phone_whole,
     the_printout_has_the_texts_of_the_live_table,
@@ -92,6 +93,20 @@ async fn a_readers_edit_gets_its_chain_and_a_way_back(fixture: Fixture) -> Resul
         page.click("button", way_back).await?;
         page.until("the answer is gone", "return !document.querySelector('.dock, .outcome, .frame-way-back')").await?;
     }
+    page.leave_frame().await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_readers_crash_gets_a_headline_and_plays_nothing(fixture: Fixture) -> Result<()> {
+    const ON_LAST_LINE: &str = "const head = [...document.querySelectorAll('.flow-heads text')].findLast((it) => /^n\\d$/.test(it.textContent));
+        const box = head?.getBoundingClientRect();
+        return box && [Math.round(innerWidth * 0.6), Math.round(box.y + box.height / 2)]";
+    let page = inside(&fixture, &Preferences::default(), "show=flow", FORCED).await?;
+    let at = serde_json::from_value(page.until("the flow has its heads", ON_LAST_LINE).await?)?;
+    stroke(&page, "mouse", &[at]).await?;
+    page.click("button", "Crash here").await?;
+    page.says("After your edit, ").await?;
+    page.find("button", "Play").await?;
     page.leave_frame().await?;
     fixture.expect_no_errors(&page).await
 }
