@@ -119,6 +119,7 @@ fn side(
                     on_command: on_command.clone(),
                     refusal: refusal.clone(),
                     read_only: *read_only,
+                    on_add_client: None,
                     different,
                 }) }
             }

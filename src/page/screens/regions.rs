@@ -19,7 +19,7 @@ use crate::page::panels::stage::{Playing, Stage};
 use crate::page::state::model::Tool;
 use crate::page::state::model::{CommandValidator, Selection};
 use crate::page::state::route::Screen;
-use crate::page::state::{Dialog, WorkbenchAction};
+use crate::page::state::{Dialog, WorkbenchAction, live};
 use crate::page::state::{DisplayedComparison, DisplayedRun, PageState};
 use crate::page::widgets::deferred_render::{JUMP_DELAY_MILLISECONDS, is_long_jump, use_render_delay};
 use crate::page::widgets::glossary::TermTip;
@@ -36,7 +36,8 @@ use paxos_i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part::{self, Part};
 use std::rc::Rc;
 use yew::{
-    AttrValue, Callback, ContextProvider, Html, hook, html, use_callback, use_effect_with, use_memo, use_mut_ref,
+    AttrValue, Callback, ContextProvider, Html, MouseEvent, hook, html, use_callback, use_effect_with, use_memo,
+    use_mut_ref,
 };
 
 /// What every region needs. The callbacks never change, so they never cause a render.
@@ -50,6 +51,7 @@ pub struct Regions {
     on_command: Callback<Command>,
     on_rename: Callback<NodeId>,
     on_arm: Callback<Tool>,
+    on_add_client: Option<Callback<MouseEvent>>,
     refusal: Rc<CommandValidator>,
 }
 
@@ -58,7 +60,11 @@ pub fn use_regions(controller: &RunController, page: &PageState) -> Regions {
     use_title(page);
     use_look_ahead(controller, page.shown.status.history_version);
     use_settled_clock(controller, page);
+    let on_add_client = use_callback(controller.clone(), |_, controller| {
+        controller.open_example(controller.read(live::with_another_client))
+    });
     Regions {
+        on_add_client: live::may_add_client(page).then_some(on_add_client),
         controller: controller.clone(),
         debounced: use_debounced_run(&page.shown),
         digest: use_digest(controller, page),
@@ -133,6 +139,7 @@ impl Regions {
             on_command: self.on_command.clone(),
             refusal: (*self.refusal).clone(),
             read_only: self.read_only,
+            on_add_client: self.on_add_client.clone(),
             different: None,
         }
     }

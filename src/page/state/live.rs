@@ -1,5 +1,6 @@
 //! The live cluster that *Just play* opens, and what it suggests trying.
 
+use super::PageState;
 use paxos_engine::node::{NodeId, Role, Value};
 use paxos_engine::sim::{Command, Moment, Place};
 use paxos_engine::specs::ProtocolName;
@@ -18,6 +19,8 @@ const CAST: &str = "acceptors A1 A2 A3\nproposers P1 P2\nlearners L";
 pub const SIZES: [u8; 3] = [3, 5, 7];
 /// The duel's seed for each size. The first value wins, and the loss of one, two or three `accept` messages turns that.
 const DUEL_SEEDS: [&str; 3] = ["seed 5", "seed 10", "seed 10"];
+/// The flow has no room for more clients.
+const MAX_CLIENTS: usize = 4;
 const DUEL_TICKS: [u64; 2] = [0, 19];
 /// Playback waits for a rival this long before the choice. The `accept` messages are then in flight.
 const RIVAL_TICKS: u64 = 3;
@@ -55,6 +58,19 @@ pub fn duel(lang: Lang) -> Scenario {
         let what = Statement::Command(Command::propose(node, value));
         scenario.body.push(ScriptLine { at: Some(Moment::at_tick(tick)), what, line: 0 });
     }
+    scenario
+}
+
+pub fn may_add_client(page: &PageState) -> bool {
+    let view = &page.shown.view;
+    let clients = view.nodes.iter().filter(|node| node.id.is_client()).count();
+    page.shown.facts.is_live && page.offer().has_menus && clients < MAX_CLIENTS
+}
+
+/// Returns the run with all its commands, and with one more client from the start.
+pub fn with_another_client(run: &Session) -> Scenario {
+    let mut scenario = run.to_scenario(false);
+    scenario.settings.client_count += 1;
     scenario
 }
 

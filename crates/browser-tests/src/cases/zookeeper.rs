@@ -1,14 +1,15 @@
 //! ZooKeeper: the trees of all servers, the consoles of clients, and what clients saw.
 
-use super::person::{node_is, open_from_gallery, step_to, why_says};
+use super::person::{node_is, open_from_gallery, shared_text, step_to, why_says};
 use crate::axe::expect_no_violation;
+use crate::browser::Preferences;
 use crate::cases;
-use crate::page::{Page, containing};
+use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
 pub const CASES: &[Case] =
-    cases![a_console_write_reaches_every_tree, a_client_runs_a_lock, a_stale_read_is_explained, a_message_is_forged];
+    cases![a_console_write_reaches_every_tree, a_client_runs_a_lock, a_stale_read_is_explained, a_message_is_forged, a_second_client_is_one_click_away];
 
 /// Step counts that stop shortly before c3 gets the lock, and before c3 completes its read.
 const HAS_LOCK: u32 = 165;
@@ -75,5 +76,17 @@ async fn a_message_is_forged(fixture: Fixture) -> Result<()> {
     let page = open_from_gallery(&fixture, "Forged messages").await?;
     step_to(&page, "62+1").await?;
     why_says(&page, "“forged” is chosen").await?;
+    fixture.expect_no_errors(&page).await
+}
+
+async fn a_second_client_is_one_click_away(fixture: Fixture) -> Result<()> {
+    let page = super::flow::just_play(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
+    page.click("button", "Switch to ZooKeeper").await?;
+    page.click("button", starts_with("Let c1 send")).await?;
+    page.click("button", "Add a client").await?;
+    page.click("button", "c2").await?;
+    page.find("group", "Console of c2").await?;
+    let text = shared_text(&page).await?;
+    ensure!(text.contains("clients 2") && text.contains("propose c1"), "the run is now:\n{text}");
     fixture.expect_no_errors(&page).await
 }

@@ -163,6 +163,8 @@ pub struct LogPanelProps {
     pub on_command: Callback<Command>,
     pub refusal: CommandValidator,
     pub read_only: bool,
+    /// Present if the cluster can get another client.
+    pub on_add_client: Option<Callback<yew::MouseEvent>>,
     /// The slot in which the main and comparison runs differ.
     pub different: Option<Slot>,
 }

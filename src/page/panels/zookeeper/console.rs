@@ -54,6 +54,9 @@ pub fn Console(props: &LogPanelProps) -> Html {
                     <button key={other.to_string()} type="button" class={classes!("chip", client_class(other))} aria-pressed={(other == id).to_string()}
                         onclick={let client = client.setter(); move |_| client.set(Some(other))}>{ lang.name(other).to_string() }</button>
                 }
+                if let Some(onclick) = &props.on_add_client {
+                    <button type="button" class="chip" {onclick}>{words.add_client}</button>
+                }
                 <span class="console-state">{ lang.name(id).to_string() }{ lang.pick(": ", "：") }{ program.map_or_else(|| words.down.to_owned(), |(client, program)| status_text(id, client, program, view, *lang)) }</span>
             </div>
             <div class="console-window">

@@ -85,6 +85,7 @@ catalogue! {
         owner: "Ephemeral owner" | "所属会话",
         rights: "ACL" | "ACL",
         watched_by: "Watched here by" | "在此监听的客户端",
+        add_client: "Add a client" | "添加客户端",
         console_of: "Console of {client}" | "{client} 的控制台",
         console_lines: "Input and output" | "输入与输出",
         error: "Error" | "错误",
