@@ -5,12 +5,13 @@ use crate::page::state::WorkbenchAction;
 use crate::page::state::model::Shared;
 use crate::page::state::why::{Inquiry, WhyAction};
 use crate::page::widgets::slices::use_slices;
+use crate::page::widgets::values::colored;
 use paxos_engine::sim::Moment;
 use paxos_explain::chain::CausePart;
 use paxos_i18n::Lang;
 use paxos_i18n::chain::CauseLine;
-use paxos_i18n::flow::headline_sentence;
-use paxos_session::edits::{Consequence, Edit, Trial};
+use paxos_i18n::flow::{FlowLabels, headline_sentence};
+use paxos_session::edits::{Edit, Trial};
 use paxos_session::why::{Cause, Causes, Chain, Cure};
 use paxos_session::{Session, Slice};
 use std::cell::OnceCell;
@@ -56,20 +57,18 @@ pub struct NeedsProps {
     pub search: Shared<CauseSearch>,
     /// Makes the line render again when the search ends.
     pub is_found: bool,
-    pub pointed: Option<usize>,
     pub lang: Lang,
 }
 
-pub fn needs(controller: &RunController, search: Option<&Shared<CauseSearch>>, inquiry: &Inquiry, lang: Lang) -> Html {
+pub fn needs(controller: &RunController, search: Option<&Shared<CauseSearch>>, lang: Lang) -> Html {
     let Some(search) = search.filter(|search| search.has_suspects).cloned() else { return Html::default() };
     let is_found = search.found.get().is_some();
-    html! { <Needs controller={controller.clone()} {search} {is_found} pointed={inquiry.pointed_fault} {lang} /> }
+    html! { <Needs controller={controller.clone()} {search} {is_found} {lang} /> }
 }
 
 #[component]
-fn Needs(NeedsProps { controller, search, pointed, lang, .. }: &NeedsProps) -> Html {
+fn Needs(NeedsProps { controller, search, lang, .. }: &NeedsProps) -> Html {
     let words = CauseLine::of(*lang);
-    let consequence = use_consequence(controller, *pointed);
     let Some(cause) = search.found.get() else { return html! { <p class="needs dim">{words.searching}</p> } };
     let writer = controller.chain_writer(*lang);
     let part = |CausePart { text, line }| match line {
@@ -79,14 +78,12 @@ fn Needs(NeedsProps { controller, search, pointed, lang, .. }: &NeedsProps) -> H
                 onfocus={point(controller, line)} onblur={point(controller, None)} onclick={point(controller, line)}>{text}</button>
         },
     };
-    let preview = consequence.map(|it| headline_sentence(*lang, words.preview, &it, writer.protocol.keeps_log()));
     html! {
         <p class="needs">
             {for writer.needs(cause).into_iter().map(part)}
             if let Some(cure) = cause.cure.as_ref().filter(|_| controller.offer().flow.takes_commands) {
                 {" "}{cure_button(controller, cure, writer.cure_name(cure))}
             }
-            <span class="needs-preview" role="status">{preview}</span>
         </p>
     }
 }
@@ -96,13 +93,28 @@ fn point<E: 'static>(controller: &RunController, line: Option<usize>) -> Callbac
     Callback::from(move |_| controller.dispatch(WorkbenchAction::Why(WhyAction::PointAtFault(line))))
 }
 
-/// Returns what would change without a line. The flow draws the same trial.
-#[hook]
-fn use_consequence(controller: &RunController, line: Option<usize>) -> Option<Consequence> {
-    let trial = use_memo(line, |line| controller.read(|run| run.trial(&Edit::Remove((*line)?)).ok().map(Shared::from)));
+#[derive(Properties, PartialEq)]
+pub struct FaultPreviewProps {
+    pub controller: RunController,
+    pub line: usize,
+    pub lang: Lang,
+}
+
+/// The headline while the flow shows the run without a line.
+#[component]
+pub fn FaultPreview(FaultPreviewProps { controller, line, lang }: &FaultPreviewProps) -> Html {
+    let trial = use_memo(*line, |line| controller.read(|run| run.trial(&Edit::Remove(*line)).ok().map(Shared::from)));
     let advance = |trial: &Shared<Trial>| trial.advance(&mut Slice::default()).is_some();
     use_slices((*trial).clone().filter(|trial| trial.consequence().is_none()), advance);
-    (*trial).as_ref()?.consequence()
+    let (words, keeps_log) = (FlowLabels::of(*lang), controller.shown().view.protocol.keeps_log());
+    let consequence = (*trial).as_ref().and_then(|trial| trial.consequence());
+    let sentence = consequence.map(|it| headline_sentence(*lang, CauseLine::of(*lang).preview, &it, keeps_log));
+    let colors = controller.shown().history.read(|history| history.value_colors());
+    html! {
+        <p class="outcome is-preview" role="status">
+            <b>{words.preview}</b>{" "}{colored(sentence.as_deref().unwrap_or(words.playing_on), &colors)}
+        </p>
+    }
 }
 
 /// The cure comes at the end of the run, which then plays on.

@@ -137,9 +137,11 @@ fn Dock(DockProps { controller, outline, inquiry, lang }: &DockProps) -> Html {
     html! {
         <section ref={root} {class} id="dock" tabindex="-1" aria-label={words.why}
             onkeydown={on_key}>
-            <div class="dock-chain" aria-live="polite">{inquiry.chain().map(|chain| painter.chain(chain, inquiry, has_strip))}</div>
+            <div class="dock-chain">
+                <div aria-live="polite">{inquiry.chain().map(|chain| painter.chain(chain, inquiry, has_strip))}</div>
+                {needs(controller, cause.as_ref(), *lang)}
+            </div>
             {painter.buttons(inquiry)}
-            {needs(controller, cause.as_ref(), inquiry, *lang)}
             if is_strip {
                 <p class="dock-key">{whole_legend(view.protocol, wording)}</p>
             }

@@ -1,5 +1,6 @@
 //! The headline of a run that can be asked why: its last outcome, what an edit has changed, or the open question.
 
+use super::cause::FaultPreview;
 use super::dock::shows_dock;
 use super::flow::can_ask_why;
 use crate::page::effects::RunController;
@@ -71,6 +72,9 @@ pub fn inquiry(controller: &RunController, page: &PageState) -> Option<Html> {
 
 fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
     let inquiry = &page.workbench.inquiry;
+    if let Some(line) = inquiry.pointed_fault {
+        return html! { <FaultPreview controller={controller.clone()} {line} lang={page.lang} /> };
+    }
     let view = &page.shown.view;
     let writer = controller.chain_writer(page.lang);
     let colors = page.shown.history.read(|history| history.value_colors());

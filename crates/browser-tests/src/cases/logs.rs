@@ -130,7 +130,7 @@ async fn a_needed_fault_previews_the_run_without_it(fixture: Fixture) -> Result<
     page.click("button", "n3 wins epoch 2").await?;
     page.says("n4 has the higher id, but lacks").await?;
     page.click("button", "the drop of n5’s PROPOSAL to n4").await?;
-    page.says("Without it, n4 becomes the leader instead of n3.").await?;
+    page.says("Preview Without it, n4 becomes the leader instead of n3.").await?;
     fixture.expect_no_errors(&page).await
 }
 
