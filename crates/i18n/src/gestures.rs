@@ -58,7 +58,7 @@ catalogue! {
         previous: "Previous caption (Page Up)" | "上一条解说（Page Up）",
         next: "Next caption (Page Down)" | "下一条解说（Page Down）",
         black: "Black screen" | "黑屏",
-        show: "Show the stage again" | "恢复显示集群图",
+        show: "Show the picture again" | "恢复显示画面",
         leave: "Leave lecture mode (Esc)" | "退出演示模式（Esc）",
     }
 }

@@ -37,7 +37,7 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
             false => html! { <div class="caption">{text}</div> },
         };
     }
-    if page.workbench.is_greeted && offer.shows_greeting {
+    if page.workbench.is_greeted {
         return part::flow(|| super::greeting::greeting(controller, page));
     }
     if page.shown.view.position > 0 && page.shown.caption().is_none() && has_headline(page) {
@@ -47,7 +47,7 @@ pub fn caption(controller: &RunController, page: &PageState) -> Html {
         return part::flow(|| super::live::live_row(controller, page, None));
     }
     let is_unplayed = page.shown.view.position == 0 && page.shown.view.next_tick.is_some() && !page.playing;
-    if is_unplayed && page.workbench.linked_run == Some(page.shown.facts.run) && offer.shows_greeting {
+    if is_unplayed && page.workbench.linked_run == Some(page.shown.facts.run) {
         return invitation(controller, page);
     }
     // Why is closed at first, so a run without any text says what has just happened.

@@ -1,4 +1,4 @@
-//! Lecture mode fills a projector with the stage and the caption. The layout is in `lecture.css`.
+//! Lecture mode fills a projector with the picture and its sentence. The layout is in `lecture.css`.
 
 use super::course;
 use super::keyboard::takes_text;

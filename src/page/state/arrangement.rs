@@ -180,10 +180,9 @@ impl Arrangement {
         }
     }
 
-    /// Arranges a screen of the course, or any run in lecture mode.
     fn in_course(self, page: &PageState, situation: Situation) -> Self {
         let is_exercise = situation.place == Place::Exercise;
-        let has_flow = page.screen.shows(Panel::Diagram) && !situation.is_lecture;
+        let has_flow = page.screen.shows(Panel::Diagram);
         let lesson_flow = page.screen.in_course().and_then(CourseScreen::lesson_flow);
         let leads_with_flow =
             is_exercise || lesson_flow.is_some_and(|flow| page.shown.view.moment.tick < flow.stage_tick);

@@ -114,8 +114,6 @@ pub struct Offer {
     pub shows_way_to_card: bool,
     /// The row with the actions of a live cluster.
     pub shows_live_row: bool,
-    /// The row that introduces a linked run.
-    pub shows_greeting: bool,
     /// Headlines and comments on events. Each of two runs has its own verdict, and an exercise reports on its goals.
     pub shows_commentary: bool,
     /// Scores, warnings and the notice at the run's end. The editor shows the same by its lines.
@@ -165,8 +163,9 @@ impl Situation {
     pub fn offer(self) -> Offer {
         let Self { place, task, is_lecture, is_writing, has_comparison, is_of_card, .. } = self;
         let is_exercise = task != Task::None;
-        let has_workbench = (place.is_playground() || place == Place::Level) && !is_lecture;
-        let has_tools = !self.is_watched() && !is_lecture && !is_of_card;
+        let has_workbench = place.is_playground() || place == Place::Level;
+        // On a projector, the course's texts leave no room for the tools.
+        let has_tools = !self.is_watched() && (has_workbench || !is_lecture) && !is_of_card;
         let shows_puzzle = task == Task::Puzzle && place != Place::Document;
         let shows_editor = is_writing && !is_lecture;
         let shows_table =
@@ -180,7 +179,7 @@ impl Situation {
             has_tools,
             has_tools_in_flow: has_tools && task != Task::Timed,
             has_undo_tool: place.is_playground(),
-            has_step_button: place == Place::Playground && has_workbench,
+            has_step_button: place == Place::Playground && !is_lecture,
             has_workbench,
             has_menus: !flow.is_in_frame,
             opens_code_unasked: place == Place::Playground && !is_writing,
@@ -195,12 +194,11 @@ impl Situation {
             shows_heading: !place.is_lesson() && place != Place::Quiz,
             shows_run_bar: place == Place::Playground && !is_of_card,
             shows_way_to_card: place == Place::Playground && is_of_card,
-            shows_live_row: !is_writing && !is_lecture,
-            shows_greeting: !is_lecture,
+            shows_live_row: !shows_editor,
             shows_commentary: !has_comparison && !is_exercise,
             shows_results: !is_writing,
             shows_prompts: !is_writing,
-            opens_authors_chains: place.is_playground() && !is_lecture && !self.is_playing,
+            opens_authors_chains: place.is_playground() && !self.is_playing,
             opens_chain_of_verdict: !is_lecture,
             shows_outcomes: !flow.is_in_frame,
             hides_future: is_exercise && task != Task::Timed,
@@ -230,7 +228,7 @@ impl Situation {
             hides_choices: is_lesson && self.guards_answer,
             follows_user: self.is_live && self.place == Place::Playground && !self.is_greeted,
             opens_finished: (is_in_frame || self.place == Place::Playground)
-                && !(self.has_chosen_start || self.is_playing || self.is_lecture || self.is_writing || plays_exercise),
+                && !(self.has_chosen_start || self.is_playing || self.is_writing || plays_exercise),
             docks_card: takes_commands && !is_in_frame,
             is_in_frame,
         }

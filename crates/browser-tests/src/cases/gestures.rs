@@ -279,7 +279,7 @@ async fn a_lecture_shows_a_lost_write(fixture: Fixture) -> Result<()> {
     count_is(&page, ".trees [data-value=c1]", 3).await?;
     expect_no_violation(&page, "in a lecture").await?;
     page.press("b").await?;
-    page.click("button", "Show the stage again").await?;
+    page.click("button", "Show the picture again").await?;
     page.press("PageUp").await?;
     page.says("Two holders.").await?;
     page.click("button", starts_with("Leave lecture mode")).await?;

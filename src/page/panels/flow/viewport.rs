@@ -20,6 +20,7 @@ use yew::prelude::*;
 const MARGIN: f64 = 160.0;
 /// The cursor's speed varies between two events, because time is warped.
 const CURSOR_SEGMENTS: usize = 6;
+const USUAL_FONT_SIZE: f64 = 14.0;
 
 /// Lengths are in the picture's own pixels.
 #[derive(Clone)]
@@ -27,7 +28,7 @@ pub(super) struct Viewport {
     /// The scroll container.
     pub root: NodeRef,
     pub size: (f64, f64),
-    /// A large window magnifies the picture, as it does the page's text.
+    /// A large window and a lecture magnify the picture, as they do the page's text.
     pub scale: f64,
     pub onscroll: Callback<Event>,
     /// Reading the offset from the DOM would force a layout in every frame.
@@ -40,9 +41,8 @@ pub(super) fn use_viewport() -> Viewport {
     let root = use_node_ref();
     let render = use_force_update();
     let (width, height) = use_size(&root).unwrap_or((800.0, 190.0));
-    let scale = *use_memo(width, |_| {
-        let steps = ["(min-width: 1800px)", "(min-width: 2400px)"].map(platform::media_matches);
-        1.0 + steps.iter().filter(|is_wide| **is_wide).count() as f64 / 7.0
+    let scale = *use_memo((width, height), |_| {
+        platform::root().and_then(|page| platform::font_size(&page)).map_or(1.0, |size| size / USUAL_FONT_SIZE)
     });
     let fixed = use_context::<Option<FixedLayout>>().flatten();
     let scale = fixed.map_or(scale, |fixed| width / fixed.width);
