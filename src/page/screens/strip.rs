@@ -1,8 +1,7 @@
 //! The one strip that speaks: it holds the caption, or the steps of a chain. A preview of the flow lies over it.
 
 use super::caption::caption;
-use super::dock::dock;
-use super::flow::can_ask_why;
+use super::dock::{dock, shows_dock};
 use super::header::verdict_chip;
 use super::outcome::outcomes_menu;
 use crate::page::effects::RunController;
@@ -14,7 +13,7 @@ use yew::{Html, classes, html};
 
 /// Whether the page has the strip. A narrator or an exercise leaves it only the chains.
 pub fn has_strip(controller: &RunController, page: &PageState, arrangement: Arrangement) -> bool {
-    let has_chains = page.workbench.inquiry.is_authored() || can_ask_why(controller, page);
+    let has_chains = shows_dock(controller, page);
     holds_caption(page) || (arrangement.picture != Picture::Stage && has_chains && page.offer().has_workbench)
 }
 
@@ -31,8 +30,15 @@ pub fn strip(controller: &RunController, page: &PageState, arrangement: Arrangem
         && holds_caption(page)
         && page.offer().shows_run_bar
         && arrangement.picture != Picture::Both;
+    let class = classes!(
+        "strip",
+        has_chain.then_some("has-chain"),
+        inquiry.keeps_colors().then_some("is-about-edit"),
+        (arrangement.picture != Picture::Stage && shows_dock(controller, page)).then_some("keeps-room"),
+        page.shown.view.protocol.keeps_log().then_some("has-logs"),
+    );
     html! {
-        <section id="strip" tabindex="-1" aria-label={NavigationWords::of(page.lang).strip} class={classes!("strip", has_chain.then_some("has-chain"), inquiry.keeps_colors().then_some("is-about-edit"))}>
+        <section id="strip" tabindex="-1" aria-label={NavigationWords::of(page.lang).strip} {class}>
             if holds_caption(page) { {caption(controller, page)} }
             if has_chain {
                 {dock(controller, page)}

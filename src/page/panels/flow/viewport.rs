@@ -72,6 +72,14 @@ impl Viewport {
         layout.frame.measure(Point::new(self.size.0, self.size.1)).0
     }
 
+    /// Returns how much of the viewport lies beneath the steps of a chain.
+    fn covered(&self) -> Point {
+        let dock = platform::document().and_then(|document| document.get_element_by_id("dock"));
+        let areas = dock.and_then(|dock| Some([dock, self.root.cast()?].map(|it| it.get_bounding_client_rect())));
+        let over = areas.filter(|[dock, own]| dock.top() > own.top()).map(|[dock, own]| own.bottom() - dock.top());
+        Point::new(0.0, over.unwrap_or(0.0).max(0.0) / self.scale)
+    }
+
     /// Returns the stretch along the time that is on screen.
     pub fn on_screen(&self, layout: &Layout) -> Range<f64> {
         let start = layout.frame.measure(self.offset()).0.clamp(0.0, layout.greatest_offset(self.seen(layout)));
@@ -108,7 +116,7 @@ impl Viewport {
         let (start, side) = frame.measure(self.offset());
         let top = frame.point(place, 0.0).y;
         let across = if frame.wraps() { side.max(top + frame.breadth - self.size.1).min(top) } else { side };
-        let wanted = layout.offset_that_shows(place, start, self.seen(layout));
+        let wanted = layout.offset_that_shows(place, start, self.seen(layout) - frame.measure(self.covered()).0);
         if (wanted - start).abs() >= 1.0 || (across - side).abs() >= 1.0 {
             self.scroll_to(frame.size(wanted, across));
             self.render.force_update();
@@ -119,7 +127,7 @@ impl Viewport {
     pub fn reveal_point(&self, layout: &Layout, at: Point) {
         let frame = &layout.frame;
         let across = frame.measure(at).1;
-        let seen = frame.measure(Point::new(self.size.0, self.size.1)).1;
+        let seen = frame.measure(Point::new(self.size.0, self.size.1 - self.covered().y)).1;
         self.reveal(layout, frame.split(at).0);
         let (start, side) = frame.measure(self.offset());
         self.scroll_to(frame.size(start, side.min(across - 24.0).max(across + 24.0 - seen)));

@@ -42,7 +42,7 @@ fn way_back(controller: &RunController, page: &PageState) -> Option<Html> {
     let to_author = controller.callback(|controller| controller.dispatch(PlaybackAction::ToAuthorsRun));
     (is_changed(controller, page) && !page.offer().shows_exercise).then(|| {
         html! {
-            <div class="frame-way-back">
+            <div class="frame-way-back after-edit">
                 <button type="button" class="button" onclick={controller.callback(RunController::undo)}>{ShellLabels::of(page.lang).undo}</button>
                 <button type="button" class="button" onclick={to_author}>{FrameWords::of(page.lang).to_authors_run}</button>
             </div>
