@@ -29,6 +29,7 @@ mod input;
 mod keeping;
 mod keyboard;
 mod lab;
+mod layout;
 mod log;
 mod logs;
 mod marking;
@@ -93,6 +94,7 @@ fn all() -> impl Iterator<Item = &'static Case> {
         gestures::CASES,
         walk_through::CASES,
         taps::CASES,
+        layout::CASES,
         fates::CASES,
         faults::CASES,
         branches::CASES,

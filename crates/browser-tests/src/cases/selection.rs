@@ -79,6 +79,7 @@ const FEATURES: &[&str] = &[
     "api::the_first_scenario_plays_to_its_decision",
     // It works by keyboard and on a phone.
     "keyboard::everything_by_keys",
+    "layout::a_sample_of_the_screens_is_legible",
     "guide::every_panel_is_one_tap_away_on_a_phone",
     // It works in translation, and without its pictures.
     "translation::a_translated_page_plays_a_puzzle_a_duel_a_lesson_and_a_card",
