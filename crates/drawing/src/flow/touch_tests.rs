@@ -27,11 +27,18 @@ fn a_finger_picks_each_arrow_of_five_servers_almost_anywhere_along_it() {
             let is_offered = |part: &u8| {
                 let at = line.at(f64::from(*part) / 10.0);
                 let nearest = layout.target_at(at, FINGER_REACH).expect("a target");
-                let rivals = layout.rivals_of(nearest, at, &|_| true);
+                let rivals = layout.rivals_of(Some(nearest), at, &|_| true);
                 rivals.contains(&Target::Message(id)) || rivals.is_empty() && nearest.message() == Some(id)
             };
             let hits = (1..10).filter(is_offered).count();
             assert!(hits >= 5, "{protocol}: only {hits} of 9 taps offer {}", chart.arrows[index].name);
+        }
+        for tag in layout.tags.iter().filter(|tag| matches!(tag.kind, TagKind::Flag(_))) {
+            let (at, named) = (tag.area.middle, &chart.arrows[tag.kind.arrow().expect("an arrow")]);
+            let nearest = layout.target_at(at, FINGER_REACH);
+            let offered = layout.rivals_of(nearest, at, &|_| true).into_iter().chain(nearest);
+            let mut arrows = offered.filter_map(|target| chart.arrow(target.message()?));
+            assert!(arrows.any(|it| it.shares_name_with(named)), "{protocol}: the name of {}", named.name);
         }
     }
 }

@@ -383,8 +383,10 @@ impl Hand {
         // A tap on what is held, or on a hint's ring, leaves no doubt. Nor does one that closes a card.
         let is_closing = |target: &Target| self.grip == Grip::Held && target.message().is_none();
         let is_plain = |target: &Target| [self.target, can.hinted].contains(&Some(*target)) || is_closing(target);
-        let unsure = press.target.filter(|target| press.is_touch && !is_plain(target));
-        let rivals = unsure.map_or_default(|it| layout.rivals_of(it, press.start, &|it| can.wants(layout, it)));
+        let rivals = match press.is_touch && !press.target.as_ref().is_some_and(is_plain) {
+            true => layout.rivals_of(press.target, press.start, &|it| can.wants(layout, it)),
+            false => Vec::new(),
+        };
         if rivals.is_empty() {
             return self.click(press.target, press.start, press.is_touch, layout, can);
         }

@@ -74,25 +74,33 @@ impl Layout {
         all.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, target)| target)
     }
 
-    /// Returns all that a finger may mean where it has hit `nearest`, if that is more than one thing. The arrows come
-    /// first, in the order in which they are sent.
-    pub fn rivals_of(&self, nearest: Target, at: Point, is_wanted: &dyn Fn(&Target) -> bool) -> Vec<Target> {
-        let is_on_label = || self.boxed_targets().any(|(it, area)| it == nearest && area.distance(at) <= 0.0);
+    /// Returns all that a finger may mean where it has hit `nearest`, unless that is plain. The arrows come first, in
+    /// the order in which they are sent.
+    pub fn rivals_of(&self, nearest: Option<Target>, at: Point, is_wanted: &dyn Fn(&Target) -> bool) -> Vec<Target> {
         let mut arrows = Vec::from_iter(self.arrow_distances(at).filter(|(_, target)| is_wanted(target)));
         arrows.sort_by(|one, other| one.0.total_cmp(&other.0));
-        let own = arrows.iter().find(|(_, it)| it.message() == nearest.message()).map(|(distance, _)| *distance);
+        let hit = nearest.and_then(Target::message);
+        let own = arrows.iter().find(|(_, it)| it.message() == hit).map(|(distance, _)| *distance);
+        let label = self.tags.iter().filter(|tag| tag.area.distance(at) <= 0.0).find_map(|tag| tag.kind.arrow());
+        let label = label.map(|index| &self.chart.arrows[index]);
         let reach = match (nearest, own) {
-            (Target::Line(..) | Target::Outcome(_), _) => FINGER_RADIUS,
-            // A cross has a distance below zero.
-            (_, Some(own @ 0.0..)) if !is_on_label() => FINGER_RADIUS.max(own + FINGER_RADIUS / 2.0),
-            _ => return Vec::new(),
+            // A cross has a distance below zero. In a large picture, each arrow has a name of its own.
+            (Some(Target::Handle(_) | Target::Pin(_)), _) | (_, Some(..0.0)) => return Vec::new(),
+            (_, Some(_)) if label.is_some() && self.frame.is_large && !self.chart.has_rounds() => return Vec::new(),
+            (_, Some(own)) if label.is_none() => FINGER_RADIUS.max(own + FINGER_RADIUS / 2.0),
+            _ => FINGER_RADIUS,
         };
-        let near = arrows.iter().take_while(|(distance, _)| *distance <= reach).take(MAX_OFFERED_ARROWS);
-        let mut ids = Vec::from_iter(near.filter_map(|(_, target)| target.message()));
+        let is_meant = |(distance, target): &(f64, Target)| {
+            let arrow = self.chart.arrow(target.message()?)?;
+            let is_named = label.is_some_and(|it| it.id == arrow.id || it.shares_name_with(arrow));
+            (*distance <= reach || is_named).then_some(arrow.id)
+        };
+        let mut ids = Vec::from_iter(arrows.iter().filter_map(is_meant).take(MAX_OFFERED_ARROWS));
         ids.sort_unstable();
-        let other = nearest.message().is_none().then_some(nearest);
-        let all = Vec::from_iter(ids.into_iter().map(Target::Message).chain(other));
-        if all.len() > 1 { all } else { Vec::new() }
+        if ids.iter().all(|id| Some(*id) == hit) {
+            return Vec::new();
+        }
+        ids.into_iter().map(Target::Message).chain(nearest.filter(|_| hit.is_none())).collect()
     }
 
     fn arrow_distances(&self, at: Point) -> impl Iterator<Item = (f64, Target)> {
