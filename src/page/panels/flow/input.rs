@@ -8,7 +8,7 @@ use crate::page::browser::platform::Listener;
 use crate::page::state::model::Shared;
 use paxos_drawing::flow::Layout;
 use paxos_drawing::stage::geometry::Point;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -17,6 +17,8 @@ use yew::prelude::*;
 pub(super) struct Handlers {
     /// The element that takes the pointer's events.
     pub sheet: NodeRef,
+    /// The point of the last press.
+    pub pressed: Rc<Cell<Option<Point>>>,
     pub onkeydown: Callback<KeyboardEvent>,
     pub onblur: Callback<FocusEvent>,
     pub on_choice: Callback<Input>,
@@ -26,6 +28,7 @@ pub(super) struct Handlers {
 #[derive(Clone)]
 struct Context {
     hand: Rc<RefCell<Hand>>,
+    pressed: Rc<Cell<Option<Point>>>,
     layout: Shared<Layout>,
     viewport: Viewport,
     abilities: Abilities,
@@ -63,6 +66,7 @@ impl Context {
         match event.type_().as_str() {
             "pointerdown" if event.button() == 0 && event.is_primary() => {
                 drop(sheet.set_pointer_capture(event.pointer_id()));
+                self.pressed.set(Some(at));
                 self.send(Input::Down { at, is_touch: matches!(event.pointer_type().as_str(), "touch" | "pen") });
             }
             "pointermove" if event.is_primary() => self.send(Input::Move(at)),
@@ -137,7 +141,17 @@ pub(super) fn use_input(
     let viewport = viewport.clone();
     let on_request = on_request.clone();
     let opened = opened.clone();
-    let context = Context { hand: Rc::clone(hand), layout, viewport, abilities, on_request, opened, render };
+    let pressed = use_memo((), |()| Cell::new(None));
+    let context = Context {
+        hand: Rc::clone(hand),
+        pressed: Rc::clone(&pressed),
+        layout,
+        viewport,
+        abilities,
+        on_request,
+        opened,
+        render,
+    };
     let latest = use_mut_ref(|| context.clone());
     latest.replace(context.clone());
     use_effect_with(sheet.clone(), move |sheet| {
@@ -153,6 +167,7 @@ pub(super) fn use_input(
     };
     Handlers {
         sheet,
+        pressed,
         onkeydown: Callback::from(move |event| on_key.on_key(&event)),
         onblur: Callback::from(onblur),
         on_choice: Callback::from(move |input| context.choose(input)),

@@ -54,7 +54,7 @@ use paxos_session::why::Chain;
 use preview::{Preview, Prospect};
 use std::ops::Range;
 use std::rc::Rc;
-use viewport::{Viewport, use_cursor, use_viewport};
+use viewport::{Viewport, use_anchor, use_cursor, use_viewport};
 use yew::prelude::*;
 
 /// The part of a run that the flow may show.
@@ -213,6 +213,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let is_lit = !is_drawn && !is_busy;
     let text = use_text(props, &charted.chart, charted.is_stale);
     use_axis(props, &layout, *zoom == 0);
+    use_anchor(props, &layout, &viewport, &input.pressed);
     let [cover, pale] = use_cursor(props, &layout, &viewport);
     use_chain_in_sight(props, &layout, &viewport);
     use_hint_in_sight(props, &layout, &viewport);

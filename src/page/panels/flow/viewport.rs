@@ -134,6 +134,35 @@ impl Viewport {
     }
 }
 
+/// An edit or an opened round can lengthen what lies before the pointer. The picture then scrolls along, so that the
+/// moment at `pressed` stays where it is on the screen.
+#[hook]
+pub(super) fn use_anchor(
+    props: &FlowProps,
+    layout: &Shared<Layout>,
+    viewport: &Viewport,
+    pressed: &Rc<Cell<Option<Point>>>,
+) {
+    let earlier = use_mut_ref(|| layout.clone());
+    let (viewport, pressed, is_playing) = (viewport.clone(), Rc::clone(pressed), props.is_playing);
+    // The browser may shorten the offset as soon as the new picture is there.
+    let offset = viewport.offset();
+    use_effect_with(layout.clone(), move |layout| {
+        let old = earlier.replace(layout.clone());
+        let is_comparable = old.frame == layout.frame && old.chart.events.start == layout.chart.events.start;
+        let Some(at) = pressed.get().filter(|_| is_comparable && !is_playing && layout.scrolls()) else { return };
+        let (along, across) = old.frame.split(at);
+        let start = old.frame.measure(offset).0;
+        if (start..start + viewport.seen(&old)).contains(&along) {
+            let position = old.position_at(along);
+            let shift = layout.cursor(position, 0.0) - old.cursor(position, 0.0);
+            let by = layout.frame.size(shift, 0.0);
+            viewport.scroll_to(Point::new(offset.x + by.x, offset.y + by.y));
+            pressed.set(Some(layout.frame.point(along + shift, across)));
+        }
+    });
+}
+
 /// Returns the references for the cover over the future, and for the pale copy that moves back inside it.
 #[hook]
 pub(super) fn use_cursor(props: &FlowProps, layout: &Shared<Layout>, viewport: &Viewport) -> [NodeRef; 2] {
