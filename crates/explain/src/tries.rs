@@ -2,7 +2,7 @@
 
 use super::chain::ChainWriter;
 use paxos_engine::node::{Kind, NodeId, Value};
-use paxos_engine::sim::{Command, MessageName, Mishap};
+use paxos_engine::sim::{Command, MessageName, Mishap, Place};
 use paxos_i18n::Lang;
 use paxos_i18n::chain::EditSteps;
 use paxos_i18n::facts::worded_sentence;
@@ -226,6 +226,8 @@ pub fn deed(command: &Command, writer: ChainWriter) -> String {
         Command::Wipe(node) => about(words.wiped, *node),
         Command::Pause { node, .. } => about(words.paused, *node),
         Command::Isolate(node) => about(words.isolated, *node),
+        Command::CrashPlace(Place::Leader) => words.crashed_leader.to_owned(),
+        Command::IsolatePlace(Place::Leader) => words.isolated_leader.to_owned(),
         _ => fill(words.gave, &[("command", &command_name(writer.lang, command))]),
     }
 }

@@ -151,6 +151,8 @@ catalogue! {
         paused: "paused {node}" | "暂停了 {node}",
         gave: "gave the command “{command}”" | "下达了命令“{command}”",
         isolated: "cut {node} off" | "隔离了 {node}",
+        crashed_leader: "crashed the leader" | "让领导者崩溃",
+        isolated_leader: "cut the leader off" | "隔离了领导者",
         forgets_vote: "You {deeds}, so it forgets its vote for “{value}”." | "你{deeds}，它因此忘了投过“{value}”。",
         forgets_promise: "You {deeds}, so it forgets its promise to {ballot}." | "你{deeds}，它因此忘了对 {ballot} 的承诺。"
             without Ballot: "You {deeds}, so it forgets its promise." | "你{deeds}，它因此忘了自己的承诺。"

@@ -78,6 +78,7 @@ catalogue! {
         luck_about: "Timeouts and latencies are random, and this edit has them drawn again. With the old ones, only the timing changes."
             | "超时和延迟是随机的，这一改就得重新抽取。要是沿用原来的值，变的就只有时间。",
         happens_to_lead: "{now} happens to become the leader instead of {was}" | "碰巧成为领导者的是 {now}，而不是 {was}",
+        same_fate: "the outcome is the same. {fate}" | "结果不变。{fate}",
         and_leader: "{fate}. {leader} becomes the leader" | "{fate}。{leader} 成为领导者",
         late_lost: "the late message never reaches {node}; {result}" | "迟到的消息没能到达 {node}；{result}",
         late_refused: "{node} refuses the late message; {result}" | "{node} 拒绝了迟到的消息；{result}",
@@ -176,6 +177,13 @@ pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, ke
         }
         (Some(write), _) if write.now.is_smooth() && write.now.end == Some(CallEnd::Answered) => {
             of_value(words.at_first_attempt, &write.now.request)
+        }
+        // The trouble of a write must not seem to come from an edit that has no part in it.
+        (Some(write), change)
+            if (write.now.lost_to.is_some() || write.now.is_committed_by_retry())
+                && !(write.is_turned() || change.is_decisive() || consequence.late_message.is_some()) =>
+        {
+            fill(words.same_fate, &[("fate", &fate_title(lang.into(), &write.now))])
         }
         (Some(write), _) => fate_title(lang.into(), &write.now),
         (None, _) => of_change(),

@@ -13,9 +13,11 @@ use crate::page::widgets::parts::{has_part, use_part};
 use crate::page::widgets::slices::use_slices;
 use crate::page::widgets::values::colored;
 use paxos_course::lesson_number;
+use paxos_engine::sim::Command;
 use paxos_explain::chain::ChainWriter;
+use paxos_explain::tries::deed;
 use paxos_i18n::Lang;
-use paxos_i18n::chain::ChainLabels;
+use paxos_i18n::chain::{ChainLabels, EditSteps};
 use paxos_i18n::fill::fill;
 use paxos_i18n::flow::{PreviewWords, headline_sentence};
 use paxos_session::part::Part;
@@ -79,6 +81,9 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
     let writer = controller.chain_writer(page.lang);
     let colors = page.shown.history.read(|history| history.value_colors());
     let is_luck = inquiry.consequence().is_some_and(|consequence| consequence.is_luck);
+    // A chain begins with the edit. Without one, only a small cross would tell which message is gone.
+    let edit =
+        controller.read(last_edit_of_message).filter(|_| inquiry.chain().is_none() && page.offer().shows_outcomes);
     html! {
         <p class="outcome">
             {is_luck.then(|| icon(Icon::Dice))}
@@ -88,6 +93,8 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             }
             if is_luck {
                 <small>{PreviewWords::of(page.lang).luck_about}</small>
+            } else if let Some(command) = edit {
+                <small>{colored(&fill(EditSteps::of(page.lang).you_did, &[("deeds", &deed(&command, writer))]), &colors)}</small>
             } else if let Some(rule) = inquiry.chain().filter(|_| page.offer().shows_outcomes).and_then(|chain| writer.rule(chain, view)) {
                 <small>
                     {rule.text}{" "}
@@ -96,6 +103,13 @@ fn inquiry_text(controller: &RunController, page: &PageState) -> Html {
             }
         </p>
     }
+}
+
+fn last_edit_of_message(run: &Session) -> Option<Command> {
+    let line = *run.own_lines().get(run.last_edit()? - 1)?;
+    let outline = run.outline();
+    let commands = outline.history()?.commands();
+    commands.iter().find(|it| it.line == line && it.message.is_some()).map(|it| it.command.clone())
 }
 
 fn why_button(controller: &RunController, question: Question, lang: Lang) -> Html {
