@@ -155,7 +155,7 @@ fn pictures_show_the_logs_at_each_step_of_a_chain_that_compares_entries() {
 #[test]
 fn a_poster_and_a_printout_show_the_view_that_the_author_names() {
     let zookeeper = "paxos 1\nprotocol zookeeper\nat 900 propose c1 \"create /a one\"\nat 1500 caption stored \"A\"";
-    let views = [(ELECTION, "log", "slot"), (ELECTION, "flow", "election"), (zookeeper, "tree", "znode")];
+    let views = [(ELECTION, "log", "slot"), (ELECTION, "flow", "first to ask"), (zookeeper, "tree", "znode")];
     for (text, show, word) in views {
         let has_word = |show| {
             let still = printout_of(text, show).lines().last().and_then(|it| it.split('\t').nth(1)).map(str::to_owned);

@@ -8,8 +8,13 @@ use crate::page::{Page, containing, starts_with};
 use crate::suite::{Case, Fixture};
 use anyhow::{Result, ensure};
 
-pub const CASES: &[Case] =
-    cases![a_console_write_reaches_every_tree, a_client_runs_a_lock, a_stale_read_is_explained, a_message_is_forged, a_second_client_is_one_click_away];
+pub const CASES: &[Case] = cases![
+    a_console_write_reaches_every_tree,
+    a_client_runs_a_lock,
+    a_stale_read_is_explained,
+    a_message_is_forged,
+    a_second_client_is_one_click_away
+];
 
 /// Step counts that stop shortly before c3 gets the lock, and before c3 completes its read.
 const HAS_LOCK: u32 = 165;
@@ -80,7 +85,8 @@ async fn a_message_is_forged(fixture: Fixture) -> Result<()> {
 }
 
 async fn a_second_client_is_one_click_away(fixture: Fixture) -> Result<()> {
-    let page = super::flow::just_play(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
+    let page =
+        super::flow::just_play(&fixture, &Preferences { reduced_motion: true, ..Preferences::default() }).await?;
     page.click("button", "Switch to ZooKeeper").await?;
     page.click("button", starts_with("Let c1 send")).await?;
     page.click("button", "Add a client").await?;
