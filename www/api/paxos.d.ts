@@ -107,7 +107,7 @@ export function png(svg: string): Promise<Png>;
 /** A `Blob`, if the environment declares that type. */
 export type Png = typeof globalThis extends { Blob: { prototype: infer Known } } ? Known : unknown;
 
-/** The result of `why()`. Later releases may word and choose the steps differently. */
+/** The result of `why()`. The wording and the choice of its steps are not fixed. */
 export interface Why {
   /** One for each outcome, in the order of time. */
   chains: Chain[];
