@@ -85,7 +85,7 @@ async fn an_edit_plays_forward_until_a_tap_skips_it(fixture: Fixture) -> Result<
 
 async fn a_failed_try_is_explained_and_taken_back(fixture: Fixture) -> Result<()> {
     let page = open(&fixture, &Preferences::default(), "index.html#course/puzzle-green-wins/n2-n3-promise").await?;
-    page.says("Not yet. Blue wins").await?;
+    page.says("Not yet. You dropped n2’s promise to n3. Blue wins").await?;
     ensure!(page.script("return document.querySelector('.dock li')", vec![]).await?.is_null(), "the miss has steps");
     page.until("Try again has the focus", "return document.activeElement.textContent === 'Try again'").await?;
     expect_no_violation(&page, "with a failed try").await?;
@@ -303,6 +303,10 @@ async fn each_puzzle_is_solved_by_touch(fixture: Fixture) -> Result<()> {
     ensure!(fixture.engine == Engine::Chromium, Ignored("only Chromium emulates a touch screen"));
     const REVEAL: &str = "document.querySelector('.flow-marker').scrollIntoView({ block: 'center', inline: 'center' })";
     const BUDGET: &str = "return document.querySelector('#paxos-app .board-budget').textContent";
+    // Where several things lie under the finger, the hint says which one is meant.
+    const CHOOSE: &str = r"const hint = document.querySelector('#puzzle-words').textContent;
+        const meant = /from \w+ to \w+/.exec(hint)?.[0] ?? 'at this moment';
+        [...document.querySelectorAll('.flow-card .menu-item')].find((it) => it.textContent.includes(meant))?.click()";
     let phone = Preferences { size: (360, 640), touch: true, ..without_motion() };
     let page = open(&fixture, &phone, "index.html#course/puzzle-overturn").await?;
     let tap_mark = async |page: &Page| {
@@ -311,6 +315,8 @@ async fn each_puzzle_is_solved_by_touch(fixture: Fixture) -> Result<()> {
         // Where arrows cross, a finger may find another one first.
         for share in [0.5, 0.75, 0.25, 0.85, 0.15] {
             stroke(page, "touch", &[point_on(page, ".flow-marker", share).await?]).await?;
+            page.script(CHOOSE, vec![]).await?;
+            page.settle().await?;
             let has_dropped = page.text_of(BUDGET).await? != budget;
             if has_dropped && !hint(page).await?.contains("Try again") && !hint(page).await?.contains("Not yet")
                 || is_at_mark(page).await?.1

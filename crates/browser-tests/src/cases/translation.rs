@@ -48,7 +48,8 @@ async fn press(page: &Page, selector: &str) -> Result<()> {
 
 async fn a_translated_page_plays_a_puzzle_a_duel_a_lesson_and_a_card(fixture: Fixture) -> Result<()> {
     let page = translated(&fixture, "index.html#course/puzzle-green-wins/n2-n3-promise").await?;
-    reads(&page, "Not yet. Blue wins, with or without your edit", "1 drop left").await?;
+    reads(&page, "Not yet. You dropped n2’s promise to n3. Blue wins, with or without your edit", "1 drop left")
+        .await?;
     page.click("button", containing("Try again")).await?;
     reads(&page, "1 drop left", "Not yet").await?;
     for _ in 0..2 {
