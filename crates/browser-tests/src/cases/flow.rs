@@ -348,6 +348,7 @@ async fn a_phone_shows_every_cluster_whole_and_drops_by_touch(fixture: Fixture) 
     page.tap("button", "Flow").await?;
     page.until("time runs down", "return document.querySelector('.flow.is-vertical')").await?;
     stroke(&page, "touch", &[decider(&page).await?]).await?;
+    page.tap("button", "accept blue, from n1 to n2").await?;
     page.says(TURNED).await?;
     page.tap("button", "Drop").await?;
     read_the_answer(&page).await?;

@@ -6,7 +6,7 @@ use crate::browser::{Engine, Preferences};
 use crate::cases;
 use crate::page::Page;
 use crate::suite::{Case, Fixture, Ignored};
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::{from_value, json};
 use std::rc::Rc;
 
@@ -68,17 +68,18 @@ async fn press(page: &Page, selector: &str) -> Result<()> {
     page.idle().await
 }
 
-/// Returns a point in view on an arrow that has a value.
-async fn on_an_arrow(page: &Page) -> Result<Point> {
+/// Returns a point in view on an arrow that has a value, at this share of all such points.
+async fn on_an_arrow(page: &Page, share: f64) -> Result<Point> {
     const POINT: &str = "const view = document.querySelector('.flow-scroll');
         const isInView = ({ x, y }) => [-24, 24].every((by) => document.elementFromPoint(x, y + by)?.matches('.flow-sheet'));
         const lines = [...view.querySelectorAll('.flow-past .line-value:not([class*=flow-])')].filter((it) => it.getAttribute('stroke-width') > 1.5);
         const points = (path) => Array.from({ length: 60 }, (_, index) =>
             path.getPointAtLength((path.getTotalLength() * (index + 0.5)) / 60).matrixTransform(path.getScreenCTM()));
-        const at = lines.flatMap(points).find(isInView);
+        const seen = lines.flatMap(points).filter(isInView);
+        const at = seen[Math.floor(share * seen.length)];
         if (!at) view.scrollBy(0, view.scrollTop + view.clientHeight + 1 < view.scrollHeight ? 80 : -view.scrollTop);
         return at && [Math.round(at.x), Math.round(at.y)]";
-    let at = from_value(page.until("an arrow is in view", POINT).await?)?;
+    let at = from_value(page.until("an arrow is in view", &format!("const share = {share}; {POINT}")).await?)?;
     page.idle().await?;
     Ok(at)
 }
@@ -108,15 +109,26 @@ impl Tour<'_> {
 
     /// Picks an arrow by touch, through the choice of what lies under the finger if there is one, and drops it.
     async fn drop_an_arrow(&mut self, screen: &str) -> Result<()> {
-        stroke(self.page, "touch", &[on_an_arrow(self.page).await?]).await?;
-        wait_for(self.page, ".flow-card").await?;
-        if self.page.script("return !!document.querySelector('.flow-card.is-menu')", vec![]).await? == true {
-            self.look(&format!("{screen}, the choice")).await?;
-            press(self.page, ".flow-card .menu-item").await?;
+        // A message that is lost anyway has no button.
+        for share in [0.5, 0.9, 0.1, 0.7, 0.3] {
+            stroke(self.page, "touch", &[on_an_arrow(self.page, share).await?]).await?;
+            self.page.idle().await?;
+            if self.has(".flow-card.is-menu").await? {
+                self.look(&format!("{screen}, the choice")).await?;
+                press(self.page, ".flow-card .menu-item").await?;
+            }
+            self.look(&format!("{screen}, an arrow's card")).await?;
+            if self.has(".flow-card .button").await? {
+                press(self.page, ".flow-card .button").await?;
+                return self.look(&format!("{screen}, after a drop")).await;
+            }
+            self.page.press("Escape").await?;
         }
-        self.look(&format!("{screen}, an arrow's card")).await?;
-        press(self.page, ".flow-card .button").await?;
-        self.look(&format!("{screen}, after a drop")).await
+        bail!("no tap offers a drop")
+    }
+
+    async fn has(&self, selector: &str) -> Result<bool> {
+        Ok(self.page.script("return !!document.querySelector(arguments[0])", vec![json!(selector)]).await? == true)
     }
 
     async fn link(&mut self, name: &str) -> Result<()> {
@@ -241,7 +253,7 @@ async fn a_lecture_keeps_the_flow_and_its_edits(fixture: Fixture) -> Result<()> 
             wait_for(&page, ".flow.has-columns").await?;
             continue;
         }
-        stroke(&page, "mouse", &[on_an_arrow(&page).await?]).await?;
+        stroke(&page, "mouse", &[on_an_arrow(&page, 0.0).await?]).await?;
         page.until("the message is dropped", HAS_DROP).await?;
         is_large("after a drop").await?;
         press(&page, ".undo-tool").await?;
