@@ -161,7 +161,8 @@ fn what_happened(run: &Session, puzzle: &PuzzleView, chain: Option<&Chain>, lang
 
 /// Says how far the proposer of the other wanted value has got.
 fn fate_of_rival(run: &Session, puzzle: &PuzzleView, chosen: &Value, writer: ChainWriter) -> Option<String> {
-    let (words, outline) = (PuzzleLabels::of(writer.lang), run.outline());
+    let words = PuzzleLabels::of(writer.lang);
+    let outline = run.outline();
     let history = outline.history()?;
     let (rival, _) = wanted_values(puzzle).into_iter().find(|(value, _)| *value != chosen)?;
     let proposer = history.commands().iter().find_map(|it| match it.command {

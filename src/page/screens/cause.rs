@@ -106,7 +106,8 @@ pub fn FaultPreview(FaultPreviewProps { controller, line, lang }: &FaultPreviewP
     let trial = use_memo(*line, |line| controller.read(|run| run.trial(&Edit::Remove(*line)).ok().map(Shared::from)));
     let advance = |trial: &Shared<Trial>| trial.advance(&mut Slice::default()).is_some();
     use_slices((*trial).clone().filter(|trial| trial.consequence().is_none()), advance);
-    let (words, keeps_log) = (FlowLabels::of(*lang), controller.shown().view.protocol.keeps_log());
+    let words = FlowLabels::of(*lang);
+    let keeps_log = controller.shown().view.protocol.keeps_log();
     let consequence = (*trial).as_ref().and_then(|trial| trial.consequence());
     let sentence = consequence.map(|it| headline_sentence(*lang, CauseLine::of(*lang).preview, &it, keeps_log));
     let colors = controller.shown().history.read(|history| history.value_colors());

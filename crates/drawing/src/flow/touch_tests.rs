@@ -34,7 +34,8 @@ fn a_finger_picks_each_arrow_of_five_servers_almost_anywhere_along_it() {
             assert!(hits >= 5, "{protocol}: only {hits} of 9 taps offer {}", chart.arrows[index].name);
         }
         for tag in layout.tags.iter().filter(|tag| matches!(tag.kind, TagKind::Flag(_))) {
-            let (at, named) = (tag.area.middle, &chart.arrows[tag.kind.arrow().expect("an arrow")]);
+            let at = tag.area.middle;
+            let named = &chart.arrows[tag.kind.arrow().expect("an arrow")];
             let nearest = layout.target_at(at, FINGER_REACH);
             let offered = layout.rivals_of(nearest, at, &|_| true).into_iter().chain(nearest);
             let mut arrows = offered.filter_map(|target| chart.arrow(target.message()?));

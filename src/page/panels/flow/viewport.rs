@@ -144,7 +144,9 @@ pub(super) fn use_anchor(
     pressed: &Rc<Cell<Option<Point>>>,
 ) {
     let earlier = use_mut_ref(|| layout.clone());
-    let (viewport, pressed, is_playing) = (viewport.clone(), Rc::clone(pressed), props.is_playing);
+    let viewport = viewport.clone();
+    let pressed = Rc::clone(pressed);
+    let is_playing = props.is_playing;
     // The browser may shorten the offset as soon as the new picture is there.
     let offset = viewport.offset();
     use_effect_with(layout.clone(), move |layout| {
