@@ -178,7 +178,7 @@ pub fn preview_sentence(lang: Lang, premise: &str, consequence: &Consequence, ke
         (Some(write), _) if write.now.is_smooth() && write.now.end == Some(CallEnd::Answered) => {
             of_value(words.at_first_attempt, &write.now.request)
         }
-        // The trouble of a write must not seem to come from an edit that has no part in it.
+        // If the write was lost or retried before the edit too, the edit must not seem to be the cause.
         (Some(write), change)
             if (write.now.lost_to.is_some() || write.now.is_committed_by_retry())
                 && !(write.is_turned() || change.is_decisive() || consequence.late_message.is_some()) =>

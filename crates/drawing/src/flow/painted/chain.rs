@@ -104,7 +104,7 @@ impl Layout {
         let lanes: Vec<f64> = ghost.nodes.iter().map(|node| frame.lanes[self.chart.lane_of(*node)]).collect();
         let block = frame.block(&self.chart, &self.ghost_label(ghost, value.as_ref(), tense), 54.0);
         let label = self.ghost_area(place, frame.length_of(&block) + 12.0).filter(|_| !block.is_empty());
-        // Without its words, the line would be a riddle.
+        // Nothing would explain a line without a label.
         if label.is_none() && !frame.is_bare() {
             return Figure::default();
         }

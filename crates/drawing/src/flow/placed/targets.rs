@@ -74,8 +74,8 @@ impl Layout {
         all.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, target)| target)
     }
 
-    /// Returns all that a finger may mean where it has hit `nearest`, unless that is plain. The arrows come first, in
-    /// the order in which they are sent.
+    /// Returns the targets that a tap may mean, or none if it clearly means `nearest`. The arrows come first, in the
+    /// order in which they are sent.
     pub fn rivals_of(&self, nearest: Option<Target>, at: Point, is_wanted: &dyn Fn(&Target) -> bool) -> Vec<Target> {
         let mut arrows = Vec::from_iter(self.arrow_distances(at).filter(|(_, target)| is_wanted(target)));
         arrows.sort_by(|one, other| one.0.total_cmp(&other.0));

@@ -255,7 +255,7 @@ impl Asker<'_> {
             let scale = if frame.is_vertical { 0.7 } else { frame.magnification() };
             let comfortable = (26.0 + 12.0 * far) * if grows && arrow.is_open { 2.0 } else { 1.0 };
             let least = match arrow.is_open {
-                // If time runs down, flatter arrows would be a tangle. Only a puzzle must not scroll.
+                // If time runs down, flatter arrows would be a tangle. A puzzle keeps them, as it must not scroll.
                 true if frame.is_vertical && chart.own_lines.is_none() => 30.0 + 16.0 * far,
                 true => 14.0 + 6.0 * far,
                 false => 10.0 + 5.0 * far,
