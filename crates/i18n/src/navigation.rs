@@ -48,7 +48,7 @@ catalogue! {
     pub struct GreetingWords {
         proposed: "let {node} propose “{value}”" | "让 {node} 提议“{value}”",
         sent: "let {node} send “{value}”" | "让 {node} 发送“{value}”",
-        after_edit: "After the sender {deed}" | "分享者{deed} 之后",
+        after_edit: "After the link’s sender {deed}" | "分享者{deed} 之后",
         linked: "This run was shared as a link." | "这次运行来自分享的链接。",
         watch: "Watch from the start" | "从头观看",
     }

@@ -48,7 +48,7 @@ async fn a_link_opens_with_the_headline_of_its_sender(fixture: Fixture) -> Resul
     sender.click("button", "Crash the sender after only this message").await?;
     sender.says(FATE).await?;
     let reader = follow(&fixture, &shared_link(&sender, false).await?).await?;
-    reader.says(&format!("After the sender crashed n1, {FATE}")).await?;
+    reader.says(&format!("After the link’s sender crashed n1, {FATE}")).await?;
     reader.resize(390, 720).await?;
     let is_large = "return document.querySelector('.flow').getBoundingClientRect().height >= 0.6 * innerHeight";
     reader.until("the picture has most of a phone's height", is_large).await?;

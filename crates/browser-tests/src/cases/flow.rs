@@ -102,7 +102,7 @@ async fn a_duel_is_turned_and_shared_in_seven_clicks(fixture: Fixture) -> Result
     announces(&page, "After your edit, green is chosen instead of blue.").await?;
     page.until("the old outcome is a ghost", "return document.querySelector('.flow-ghost')").await?;
     let reader = follow(&fixture, &shared_link(&page, true).await?).await?;
-    reader.says("After the sender dropped n1’s accept to n2, green is chosen instead of blue.").await?;
+    reader.says("After the link’s sender dropped n1’s accept to n2, green is chosen instead of blue.").await?;
     reader.click("button", "Watch from the start").await?;
     reader.says("“green” is chosen.").await?;
     fixture.expect_no_errors(&reader).await?;
