@@ -167,6 +167,12 @@ fn a_poster_and_a_printout_show_the_view_that_the_author_names() {
 }
 
 #[test]
+fn a_printed_flow_has_no_handles() {
+    let printout = printout_of(ELECTION, "flow");
+    assert!(printout.contains("first to ask") && !printout.contains(">election<"), "{printout}");
+}
+
+#[test]
 fn a_flow_leaves_out_the_settings_that_the_author_hides() {
     let text = "paxos 1\n\nat 1 set latency 20\npropose n1 \"a\"\nrun\ncaption end \"A\"";
     let names_it = |text: &str| texts(&pictures(text, "end", &["diagram"])[0], "text").concat().contains("latency");

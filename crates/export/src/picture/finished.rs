@@ -42,7 +42,7 @@ pub fn flow(run: &Session, lang: Lang, room: Point, title: &str) -> Picture {
     let mut pen = pen(run, lang);
     let chart = chart(run, lang);
     let frame = Frame::new(room.x, room.y, &chart);
-    let layout = Layout::new(chart, frame);
+    let layout = Layout::new(chart, frame).without_controls();
     draw_flow(&mut pen, &layout, &run.history().without_hidden(run.view()), "", None);
     let size = layout.size();
     let mut svg = Svg::begin(size.x, size.y, title);
@@ -59,7 +59,7 @@ pub fn preview(run: &Session, lang: Lang, title: &str, subtitle: &str) -> String
     let chart = whole.unwrap_or_else(|| chart(run, lang));
     let room = draw_head(&mut pen, title, subtitle);
     let frame = Frame::level(room.width, room.height, &chart);
-    let layout = Layout::new(chart, frame);
+    let layout = Layout::new(chart, frame).without_controls();
     draw_flow(&mut pen, &layout, &run.history().without_hidden(run.view()), &centered(layout.size(), room), None);
     let mut svg = pen.svg.document(PREVIEW.x, PREVIEW.y, title);
     svg.put(&pen.svg.take());

@@ -83,7 +83,7 @@ pub(super) fn draw_flow_so_far(pen: &mut Pen, run: &Session, position: usize, re
             std::iter::successors(Some(position.min(MAX_EVENTS)), |count| (*count > 0).then(|| count * 2 / 3));
         let Some((layout, zoom)) = counts.find_map(fitted) else { return };
         rect.draw(pen, 0.0, pen.palette.panel, "");
-        draw_flow(pen, &layout, &view, &zoom_transform(rect.corner, zoom), chain);
+        draw_flow(pen, &layout.without_controls(), &view, &zoom_transform(rect.corner, zoom), chain);
     });
 }
 
