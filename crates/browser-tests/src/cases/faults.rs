@@ -76,7 +76,7 @@ async fn total_message_loss_chooses_nothing(fixture: Fixture) -> Result<()> {
     page.press("Space").await?;
     page.find("button", "Play").await?;
     let n1 = state(&page, "n1").await?;
-    ensure!(n1.contains("prepares") && !n1.contains("1.n1 with"), "n1 should be in a later ballot: “{n1}”");
+    ensure!(n1.contains("prepares") && !n1.contains("prepares 1.n1"), "n1 should be in a later ballot: “{n1}”");
     node_is(&page, "n2", "has promised nothing").await?;
     expect_all_properties_hold(&page, "Nothing is chosen yet.").await?;
     fixture.expect_no_errors(&page).await
