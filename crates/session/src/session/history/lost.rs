@@ -70,13 +70,15 @@ pub(crate) trait KeepsLog: Viewable {
         first: Slot,
         world: &World<Self>,
     ) -> Vec<(Slot, Value)>;
-    /// Whether the log on `disk` contains `command` anywhere. `slot` is checked first.
-    fn contains_command(disk: &Self::Durable, slot: Slot, command: &Value) -> bool;
+    /// Iterates over the part of the disk's log that can hold a command which was in `slot` or a later one.
+    fn logged_commands(disk: &Self::Durable, slot: Slot) -> impl Iterator<Item = Value>;
 }
 
 #[derive(Clone, Default, Debug)]
 pub struct LogLossTracker {
     lost: Vec<LostCommand>,
+    /// The index in `lost` of each command that has not been restored.
+    gone: Map<Value, usize>,
     /// The first slot of the log on each server's disk.
     first_slots: Map<NodeId, Slot>,
 }
@@ -102,6 +104,8 @@ impl<P: KeepsLog> LossTracker<P> for LogLossTracker {
         self.lost.iter_mut().for_each(|lost| {
             lost.restored.take_if(|(restored_at, _)| *restored_at >= index);
         });
+        let gone = self.lost.iter().enumerate().filter(|(_, lost)| lost.restored.is_none());
+        self.gone = gone.map(|(index, lost)| (lost.value.clone(), index)).collect();
         self.first_slots = firsts(state.world());
     }
 
@@ -110,18 +114,17 @@ impl<P: KeepsLog> LossTracker<P> for LogLossTracker {
     }
 
     fn is_on_disk(disk: &P::Durable, slot: Slot, command: &Value) -> bool {
-        slot < P::first_slot(disk) || P::contains_command(disk, slot, command)
+        slot < P::first_slot(disk) || P::logged_commands(disk, slot).any(|logged| logged == *command)
     }
 }
 
 impl LogLossTracker {
     fn record_write<P: KeepsLog>(&mut self, write: &P::Write, restored_at: (usize, u64)) {
-        let mut lost = self.lost.iter_mut().filter(|lost| lost.restored.is_none()).peekable();
-        if lost.peek().is_none() {
-            return;
+        if !self.gone.is_empty()
+            && let Some(index) = P::added_command(write).and_then(|command| self.gone.remove(&command))
+        {
+            self.lost[index].restored = Some(restored_at);
         }
-        let command = P::added_command(write);
-        lost.filter(|lost| Some(&lost.value) == command.as_ref()).for_each(|lost| lost.restored = Some(restored_at));
     }
 
     fn record_removal<P: KeepsLog>(
@@ -134,17 +137,33 @@ impl LogLossTracker {
     ) {
         let world = state.world();
         let first = self.first_slots.get(&server).copied().unwrap_or_default();
-        for (slot, value) in P::removed_commands(server, by, first, world) {
-            let mut disks = world.ids().filter_map(|id| world.host(id)).map(|host| &host.disk);
-            let is_known = self.lost.iter().any(|lost| lost.restored.is_none() && lost.value == value);
-            if !is_known && !disks.any(|disk| P::contains_command(disk, slot, &value)) {
-                self.lost.push(LostCommand { event: index, tick, slot, value, restored: None });
-            }
+        let mut removed = P::removed_commands(server, by, first, world);
+        removed.retain(|(_, value)| !self.gone.contains_key(value));
+        for (slot, value) in on_no_disk(removed, world) {
+            self.gone.insert(value.clone(), self.lost.len());
+            self.lost.push(LostCommand { event: index, tick, slot, value, restored: None });
         }
         if let Some(host) = world.host(server) {
             self.first_slots.insert(server, P::first_slot(&host.disk));
         }
     }
+}
+
+/// Keeps the first mention of each command that no log holds. One pass over the disks serves all of them.
+fn on_no_disk<P: KeepsLog>(mut commands: Vec<(Slot, Value)>, world: &World<P>) -> Vec<(Slot, Value)> {
+    let Some(lowest) = commands.iter().map(|(slot, _)| *slot).min() else { return commands };
+    let mut mentions: Map<Value, usize> = commands.iter().map(|(_, value)| (value.clone(), 0)).collect();
+    let count = mentions.len();
+    let mut is_first_mention = |value: &Value| {
+        mentions.get_mut(value).is_some_and(|mentions| {
+            *mentions += 1;
+            *mentions == 1
+        })
+    };
+    let logged = world.ids().filter_map(|id| world.host(id)).flat_map(|host| P::logged_commands(&host.disk, lowest));
+    logged.filter(&mut is_first_mention).take(count).for_each(drop);
+    commands.retain(|(_, value)| is_first_mention(value));
+    commands
 }
 
 fn firsts<P: KeepsLog>(world: &World<P>) -> Map<NodeId, Slot> {

@@ -14,8 +14,7 @@ use paxos_engine::node::{Ballot, NodeId, Slot, Value, majority};
 use paxos_engine::world::{self, Ledger, NodeHost, World};
 use paxos_protocols::log::ClientReason;
 use paxos_protocols::multipaxos::{
-    Candidate, ClientCommand, Config, Durable, KeyValue, Message, MultiPaxos, MultiPaxosRole, Reason, Server, SlotVote,
-    Write,
+    Candidate, ClientCommand, Config, Durable, KeyValue, Message, MultiPaxos, MultiPaxosRole, Reason, Server, Write,
 };
 
 /// Multi-Paxos with a key-value store as its state machine.
@@ -62,9 +61,9 @@ impl KeepsLog for KeyValuePaxos {
         slots.flat_map(removed_from).collect()
     }
 
-    fn contains_command(disk: &Durable<KeyValue>, slot: Slot, command: &Value) -> bool {
-        let has_command = |vote: &SlotVote| vote.entry.value() == *command;
-        disk.vote(slot).is_some_and(has_command) || disk.votes_from(disk.first()).any(|(_, vote)| has_command(vote))
+    fn logged_commands(disk: &Durable<KeyValue>, slot: Slot) -> impl Iterator<Item = Value> {
+        let all = disk.votes_from(disk.first()).map(|(_, vote)| vote);
+        disk.vote(slot).into_iter().chain(all).map(|vote| vote.entry.value())
     }
 }
 

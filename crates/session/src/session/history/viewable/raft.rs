@@ -13,9 +13,7 @@ use paxos_engine::node::{Ballot, LogEnd, NodeId, Protocol, Slot, Value};
 use paxos_engine::world::{self, NodeHost, World};
 use paxos_protocols::log::{ClientReason, LogEntry};
 use paxos_protocols::raft::requests::MAX_UNCOMMITTED;
-use paxos_protocols::raft::{
-    Config, Durable, Entry, Message, Raft, Reason, RequestReason, Role, Server, ServerSet, Write,
-};
+use paxos_protocols::raft::{Config, Durable, Message, Raft, Reason, RequestReason, Role, Server, ServerSet, Write};
 
 fn running_servers(world: &World<Raft>) -> impl Iterator<Item = &Server> {
     world.ids().filter_map(|id| world.running_node(id)?.server())
@@ -52,9 +50,8 @@ impl KeepsLog for Raft {
     }
 
     /// Looks back only as far as a leader can be ahead of its commit index, so that the cost is independent of the log.
-    fn contains_command(disk: &Durable, slot: Slot, command: &Value) -> bool {
-        let is_command = |entry: &Entry| entry.content.value() == *command;
-        disk.entries_from(slot.saturating_sub(MAX_UNCOMMITTED)).any(is_command)
+    fn logged_commands(disk: &Durable, slot: Slot) -> impl Iterator<Item = Value> {
+        disk.entries_from(slot.saturating_sub(MAX_UNCOMMITTED)).map(|entry| entry.content.value())
     }
 }
 

@@ -138,9 +138,8 @@ impl<S: ViewableService> KeepsLog for Zab<S> {
         gone.filter_map(|txn| Some((broadcasts.place_of(txn)?, txn.value.clone()))).collect()
     }
 
-    fn contains_command(disk: &Durable<S>, slot: Slot, command: &Value) -> bool {
-        let has_command = |txn: &ZabTxn| txn.command.value() == *command;
-        disk.at(slot).is_some_and(has_command) || disk.log().any(has_command)
+    fn logged_commands(disk: &Durable<S>, slot: Slot) -> impl Iterator<Item = Value> {
+        disk.at(slot).into_iter().chain(disk.log()).map(|txn| txn.command.value())
     }
 }
 
