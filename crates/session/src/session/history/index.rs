@@ -8,6 +8,7 @@ use super::blocks::{BlockCache, EventBlock};
 use super::commands::SubjectIndex;
 use super::lines::LineSource;
 use super::lost::LostCommand;
+use super::notable::NotableEvent;
 use super::reports::ElectionNotes;
 use super::responses::ResponseIndex;
 use crate::scenario::Presentation;
@@ -32,21 +33,6 @@ pub struct RunHistory<'a> {
     pub(in crate::session) timeline: &'a dyn AnyTimeline,
     pub(in crate::session) hides_pings: bool,
     pub(in crate::session) branch: Option<&'a dyn LineSource>,
-}
-
-/// A notable event: a command, a fault or a restart.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NotableEvent {
-    /// The event's index.
-    pub place: usize,
-    /// Whether a command caused the event.
-    pub commanded: bool,
-    /// Whether the event is a fault, such as a crash, a loss or a cut.
-    pub fault: bool,
-    /// Whether a message was lost or a connection broke.
-    pub loss: bool,
-    /// The node that went down (false) or came up (true).
-    pub turned: Option<(NodeId, bool)>,
 }
 
 impl<'a> RunHistory<'a> {
@@ -426,14 +412,7 @@ impl EventIndex {
         if matches!(&event.what, EventKind::Set(command) if !command.facts().is_tolerated) {
             self.first_untolerated.get_or_insert(index);
         }
-        let goes_down = event.what == EventKind::Crashed || event.crashed_after.is_some();
-        let comes_up = matches!(event.what, EventKind::Restarted | EventKind::Wiped);
-        let turned = event.node.filter(|_| goes_down || comes_up).map(|node| (node, !goes_down));
-        let fault = is_fault(event);
-        let loss = matches!(event.what, EventKind::Lost(..) | EventKind::Broken(..));
-        if event.commanded || fault || loss || turned.is_some() {
-            self.noted.push(NotableEvent { place: index, commanded: event.commanded, fault, loss, turned });
-        }
+        self.noted.extend(NotableEvent::of(index, event));
     }
 
     fn note_chosen(&mut self, slot: Slot, first: FirstChosen) {
@@ -581,19 +560,5 @@ impl MessageFate {
     fn end(&self, moment: Moment) -> Option<TraceEnd> {
         let MessageFate { ended_by, lost, progress_permille, .. } = *self;
         (ended_by != IN_FLIGHT).then_some(TraceEnd { moment, event: ended_by as usize, lost, progress_permille })
-    }
-}
-
-fn is_fault(event: &EventView) -> bool {
-    match &event.what {
-        EventKind::Crashed
-        | EventKind::Paused(_)
-        | EventKind::Wiped
-        | EventKind::Lost(..)
-        | EventKind::Altered(_)
-        | EventKind::Duplicated(..) => true,
-        EventKind::Rewired { cut, .. } => !cut.is_empty(),
-        EventKind::Set(command) => command.facts().is_fault,
-        _ => event.crashed_after.is_some(),
     }
 }

@@ -9,6 +9,7 @@ pub(super) mod index;
 pub(super) mod leaders;
 pub(super) mod lines;
 pub(crate) mod lost;
+pub(super) mod notable;
 mod past;
 pub(super) mod pings;
 mod property_tracker;
