@@ -153,26 +153,15 @@ impl<'a> Sequence<'a> {
     }
 
     fn arrow(&self, id: u32, end: ArrowEnd, ended: Option<Moment>) -> Option<SequenceRow> {
-        let mut trace = (*self.stretch.history.message(id)?).clone();
-        if self.is_altered(id, trace.sent_by, ended) {
+        let history = self.stretch.history;
+        let mut trace = (*history.message(id)?).clone();
+        if history.is_altered(id, self.stretch.indices.end) {
             trace.content.value = Value::new(Value::FORGED).ok();
         }
         let description = words::message(&trace, self.stretch.keeps_log, self.lang);
         let ended = ended.map_or_else(String::new, |ended| ended.tick.to_string());
         let text = format!("{}–{ended} {description}", trace.sent.tick);
         Some(SequenceRow::Message { from: trace.name.from, to: trace.name.to, end, text })
-    }
-
-    /// Whether the message was altered after it was sent and before `now`. `sent_by` is the index of the sending event,
-    /// and `now` defaults to the end of the range.
-    fn is_altered(&self, id: u32, sent_by: usize, now: Option<Moment>) -> bool {
-        let history = self.stretch.history;
-        let (noted, moments) = (history.noted(), history.moments());
-        let until = now.map_or(self.stretch.indices.end, |now| moments.partition_point(|moment| *moment < now));
-        let first = noted.partition_point(|noted| noted.place <= sent_by);
-        let meanwhile = noted[first..].iter().take_while(|noted| noted.place < until).filter(|noted| noted.fault);
-        let mut events = meanwhile.filter_map(|noted| history.event(noted.place));
-        events.any(|event| event.what == EventKind::Altered(id))
     }
 
     fn notes(&self, event: &EventView) -> Vec<SequenceRow> {

@@ -112,6 +112,11 @@ impl<'a> RunHistory<'a> {
         (ended_by != IN_FLIGHT).then_some(ended_by as usize)
     }
 
+    /// Whether one of the first `position` events has altered the message.
+    pub fn is_altered(self, id: u32, position: usize) -> bool {
+        self.event_index.altered.iter().any(|(event, altered)| *altered == id && *event < position)
+    }
+
     /// Returns the index of the first event that delivered an altered message.
     pub fn first_forged_delivery(self) -> Option<usize> {
         let delivered =
