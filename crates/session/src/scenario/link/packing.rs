@@ -14,25 +14,34 @@ use miniz_oxide::deflate::core::{
 };
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
+use std::sync::LazyLock;
 
 pub(super) const DICTIONARY: &[u8] = include_bytes!("dictionary-1.txt");
 
-/// Deflates with dynamic or fixed Huffman tables, whichever gives the shorter result. Fixed tables win for short texts.
-pub(super) fn deflate(text: &str) -> Vec<u8> {
+/// One compressor with dynamic Huffman tables, and one with fixed tables. Both have read the dictionary, which takes
+/// far longer than a usual text.
+static PRIMED: LazyLock<[Box<CompressorOxide>; 2]> = LazyLock::new(|| {
     const BEST_LEVEL: i32 = 10;
     const RAW: i32 = -15;
     const DEFAULT_STRATEGY: i32 = 0;
     let own_tables = create_comp_flags_from_zip_params(BEST_LEVEL, RAW, DEFAULT_STRATEGY);
-    let standard_tables = own_tables | deflate_flags::TDEFL_FORCE_ALL_STATIC_BLOCKS;
-    let (own, standard) = (deflate_with(own_tables, text), deflate_with(standard_tables, text));
+    [own_tables, own_tables | deflate_flags::TDEFL_FORCE_ALL_STATIC_BLOCKS].map(primed)
+});
+
+/// The sync flush ends on a byte boundary, so the remaining output can be inflated by itself, given the dictionary.
+fn primed(flags: u32) -> Box<CompressorOxide> {
+    let mut compressor = Box::new(CompressorOxide::new(flags));
+    compress_to_output(&mut compressor, DICTIONARY, TDEFLFlush::Sync, |_| true);
+    compressor
+}
+
+/// Deflates with dynamic or fixed Huffman tables, whichever gives the shorter result. Fixed tables win for short texts.
+pub(super) fn deflate(text: &str) -> Vec<u8> {
+    let [own, standard] = PRIMED.each_ref().map(|compressor| deflate_with(compressor.clone(), text));
     if own.len() < standard.len() { own } else { standard }
 }
 
-/// Primes the compressor with the dictionary and discards that output. The sync flush ends on a byte boundary, so the
-/// remaining output can be inflated by itself, given the dictionary.
-fn deflate_with(flags: u32, text: &str) -> Vec<u8> {
-    let mut compressor = CompressorOxide::new(flags);
-    compress_to_output(&mut compressor, DICTIONARY, TDEFLFlush::Sync, |_| true);
+fn deflate_with(mut compressor: Box<CompressorOxide>, text: &str) -> Vec<u8> {
     let mut packed = Vec::new();
     compress_to_output(&mut compressor, text.as_bytes(), TDEFLFlush::Finish, |bytes| {
         packed.extend_from_slice(bytes);
