@@ -5,7 +5,7 @@ use paxos_engine::sim::Moment;
 use paxos_explain::chain::ChainWriter;
 use paxos_i18n::Lang;
 use paxos_session::why::{Cause, Chains, Fact, MAX_TRIED_FAULTS};
-use paxos_session::{Session, Slice};
+use paxos_session::{SLICE_EVENTS, Session, Slice};
 
 /// Returns the cause of the last wanted outcome, and the number of slices that it takes.
 fn cause(session: &Session, is_wanted: impl Fn(&Fact) -> bool) -> (Cause, usize) {
@@ -49,6 +49,33 @@ fn the_line_says_how_many_faults_were_not_tried() {
     let pauses: String = (1..=MAX_TRIED_FAULTS).map(|round| format!("at {} pause n3 5\n", 20 * round)).collect();
     let line = needs(&format!("protocol raft\nfire n1\n{pauses}at 400 crash n2\ncrash n3\nrun to 600"), has_no_quorum);
     assert_eq!(line, "Needed: n2’s crash, and n3’s crash. 2 earlier faults and edits were not tried.");
+}
+
+#[test]
+fn the_replays_of_an_early_outcome_stop_soon_after_it() {
+    let pauses: String = (1..10).map(|round| format!("at {} pause n3 5\n", 50 + 10 * round)).collect();
+    let [short, long] = [1_000, 9_000].map(|end| {
+        let session = played(&format!("paxos 1\nprotocol raft\nfire n1\n{pauses}at 200 crash n1\nrun to {end}"));
+        let (cause, slices) = cause(&session, |it| matches!(it, Fact::Elected { .. }));
+        (cause, slices, session.history().event_count() / SLICE_EVENTS)
+    });
+    assert_eq!(short.0, long.0);
+    // The run itself is read once, and played once for its draws. Ten whole replays would take far more.
+    assert!(long.1 - short.1 < 6 * (long.2 - short.2), "{short:?}, {long:?}");
+}
+
+#[test]
+fn a_cause_does_not_depend_on_which_outcomes_were_asked_about_before() {
+    let fault =
+        |round: u32| format!("at {} crash n{1}\nat {2} restart n{1}\n", 300 * round, 1 + round % 3, 300 * round + 250);
+    let faults: String = (1..5).map(fault).collect();
+    let session = played(&format!("paxos 1\nprotocol raft\nload 8 pause 120\n{faults}run to 2000"));
+    let outcomes = Chains::new(session.history(), usize::MAX).outcomes();
+    let search = || session.causes_so_far().expect("a run that can be played again");
+    let (forwards, backwards) = (search(), search());
+    let expected = Vec::from_iter(outcomes.iter().map(|outcome| forwards.needs_of(outcome)));
+    assert!(expected.iter().any(|cause| !cause.needed.is_empty()));
+    assert!(outcomes.iter().rev().map(|outcome| backwards.needs_of(outcome)).eq(expected.into_iter().rev()));
 }
 
 #[test]

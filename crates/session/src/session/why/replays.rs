@@ -9,6 +9,7 @@ use crate::session::branches::branch::Branch;
 use crate::session::edits::Baseline;
 use paxos_engine::sim::{Command, DrawLog, KEYFRAME_EVENTS, Moment};
 use std::mem::{discriminant, take};
+use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -18,6 +19,9 @@ const TIMEOUTS_OF_SLACK: u64 = 2;
 const TIMEOUTS_TO_CURE: u64 = 10;
 /// A replay stops this many events beyond the length of the run, as a storm of messages could go on for long.
 const MAX_EXTRA_EVENTS: usize = 20_000;
+
+/// Stands for the last tick of a replay that is played to its end.
+const WHOLE: u64 = u64::MAX;
 
 /// How a replay differs from the run.
 #[derive(Clone, PartialEq)]
@@ -30,8 +34,13 @@ pub(super) enum Variation {
     Cured(Vec<Command>),
 }
 
+const UNCHANGED: Variation = Variation::Without { lines: Vec::new(), keeps_draws: false };
+
 /// What has come of a replay.
 pub(super) struct Results {
+    /// The ticks that differ from the run and have been played. They end with [`WHOLE`] unless the replay has stopped
+    /// early, in which case it has no endings.
+    ticks: Range<u64>,
     happened: Vec<Happening>,
     /// What has failed to happen by the run's last tick.
     endings: Vec<Step>,
@@ -48,7 +57,10 @@ struct Happening {
 
 struct Playing {
     variation: Variation,
+    last_tick: u64,
     branch: Branch,
+    /// The number of leading events that it shares with the run.
+    same_events: usize,
     is_played: bool,
     notes: Notes,
     endings: Option<Vec<Step>>,
@@ -63,11 +75,21 @@ pub(super) struct Replays {
     draws: (Arc<DrawLog>, usize),
     known: Vec<(Variation, Rc<Results>)>,
     playing: Option<Playing>,
+    /// What has been read of the run itself. A replay only reads the events that differ.
+    notes: Notes,
 }
 
 impl Replays {
     pub fn new(baseline: Rc<Baseline>, settings: Settings, end: u64) -> Self {
-        Self { baseline, settings, end, draws: Default::default(), known: Vec::new(), playing: None }
+        Self {
+            baseline,
+            settings,
+            end,
+            draws: Default::default(),
+            known: Vec::new(),
+            playing: None,
+            notes: Notes::default(),
+        }
     }
 
     pub fn run(&self) -> &Rc<Branch> {
@@ -89,10 +111,10 @@ impl Replays {
 
     /// Whether a replay has an outcome of the run too. Returns `None` if the slice ends first.
     pub fn has(&mut self, variation: Variation, outcome: &Step, slice: &mut Slice) -> Option<bool> {
-        let run = self.results(Variation::Without { lines: Vec::new(), keeps_draws: false }, slice)?;
-        let replay = self.results(variation, slice)?;
+        let run = self.whole(&UNCHANGED, slice)?;
         let is_in = |endings: &[Step]| endings.iter().any(|ending| is_alike(ending, outcome));
         if outcome.fact.is_ending() {
+            let replay = self.whole(&variation, slice)?;
             // What ends by itself soon after the run can only be compared at the run's last tick.
             return Some(is_in(if is_in(&run.late_endings) { &replay.late_endings } else { &replay.endings }));
         }
@@ -100,7 +122,7 @@ impl Replays {
             && !self.settings.protocol.keeps_log()
         {
             let chooses = |it: &Happening| matches!(&it.step.fact, Fact::Chosen { vote, .. } if vote.value == *value);
-            return Some(!replay.happened.iter().any(chooses));
+            return Some(!self.whole(&variation, slice)?.happened.iter().any(chooses));
         }
         let tick = self.run().history().moments()[outcome.event].tick;
         // A write that takes a quarter less has not happened in the same way.
@@ -112,12 +134,35 @@ impl Replays {
         };
         // An election or the like is told from the others of its kind by its time. A value or an answer may come late.
         let last = if is_about_value(&outcome.fact) { u64::MAX } else { tick + self.slack() };
-        Some(count(&replay, last) >= count(&run, tick).max(1))
+        let wanted = count(&run, tick).max(1);
+        if self.can_stop_early(outcome) {
+            let due = tick + self.slack();
+            let is_settled = |replay: &Results| replay.ticks.end >= last || count(replay, last) >= wanted;
+            // Later outcomes will ask too. Twice the length each time keeps the repeated work in bounds.
+            let last_tick = match self.known(&variation) {
+                None => due,
+                Some(replay) if is_settled(&replay) || replay.ticks.end >= due => replay.ticks.end,
+                Some(replay) => due + (due - replay.ticks.start),
+            };
+            let replay = self.results(&variation, last_tick, slice)?;
+            if is_settled(&replay) {
+                return Some(count(&replay, last) >= wanted);
+            }
+        }
+        Some(count(&*self.whole(&variation, slice)?, last) >= wanted)
+    }
+
+    /// Whether the start of a replay can tell that it has this outcome. Later events can revoke some outcomes. A later
+    /// `drop` or `hold` that misses its message is rewritten, which may change the start too.
+    fn can_stop_early(&self, outcome: &Step) -> bool {
+        let is_revocable =
+            matches!(outcome.fact, Fact::Inherits(_) | Fact::Loses(_) | Fact::NotChosen(_) | Fact::Discards { .. });
+        !is_revocable && !self.run().commands().any(|(_, it)| matches!(it, Command::Drop(_) | Command::Hold(_)))
     }
 
     /// Whether the commands end a standstill. Returns `None` if the slice ends first.
     pub fn cures(&mut self, commands: Vec<Command>, standstill: &Step, slice: &mut Slice) -> Option<bool> {
-        let replay = self.results(Variation::Cured(commands), slice)?;
+        let replay = self.whole(&Variation::Cured(commands), slice)?;
         let is_stuck = |it: &Step| matches!(it.fact, Fact::NoQuorum { .. } | Fact::Unelected(_) | Fact::Leaderless);
         let Fact::Waits { call: awaited, .. } = &standstill.fact else {
             return Some(!replay.late_endings.iter().any(is_stuck));
@@ -129,22 +174,37 @@ impl Replays {
         Some(replay.happened.iter().any(answers) && !replay.late_endings.iter().any(is_stuck))
     }
 
-    fn results(&mut self, variation: Variation, slice: &mut Slice) -> Option<Rc<Results>> {
-        if let Some((_, known)) = self.known.iter().find(|(own, _)| *own == variation) {
-            return Some(Rc::clone(known));
+    fn known(&self, variation: &Variation) -> Option<Rc<Results>> {
+        self.known.iter().find(|(own, _)| own == variation).map(|(_, results)| Rc::clone(results))
+    }
+
+    fn whole(&mut self, variation: &Variation, slice: &mut Slice) -> Option<Rc<Results>> {
+        self.results(variation, WHOLE, slice)
+    }
+
+    /// Returns a replay that goes at least up to this tick.
+    fn results(&mut self, variation: &Variation, last_tick: u64, slice: &mut Slice) -> Option<Rc<Results>> {
+        let last_tick = if last_tick < self.end { last_tick } else { WHOLE };
+        if let Some(known) = self.known(variation).filter(|known| known.ticks.end >= last_tick) {
+            return Some(known);
         }
         if matches!(variation, Variation::Without { keeps_draws: true, .. }) {
             self.record_draws(slice)?;
         }
-        let mut playing = match self.playing.take().filter(|playing| playing.variation == variation) {
+        let mut playing = match self.playing.take().filter(|it| it.variation == *variation && it.last_tick == last_tick)
+        {
             Some(playing) => playing,
-            None => self.begin(variation),
+            None => self.begin(variation.clone(), last_tick),
         };
         let Some(results) = self.play(&mut playing, slice).and_then(|()| self.read(&mut playing, slice)) else {
             self.playing = Some(playing);
             return None;
         };
+        if *variation == UNCHANGED {
+            self.notes = playing.notes;
+        }
         let results = Rc::new(results);
+        self.known.retain(|(own, _)| own != variation);
         self.known.push((playing.variation, Rc::clone(&results)));
         Some(results)
     }
@@ -160,7 +220,7 @@ impl Replays {
         Some(())
     }
 
-    fn begin(&self, variation: Variation) -> Playing {
+    fn begin(&self, variation: Variation, last_tick: u64) -> Playing {
         let run = self.run();
         let branch = match &variation {
             Variation::Without { lines, .. } => self.baseline.resumed_with(self.baseline.without(run, lines)),
@@ -172,7 +232,8 @@ impl Replays {
             Variation::Cured(commands) => self.baseline.resumed_with_commands(self.tick_of_cure(), commands),
         };
         let branch = self.with_draws(branch, &variation);
-        Playing { variation, branch, is_played: false, notes: Notes::default(), endings: None }
+        let same_events = branch.event_count();
+        Playing { variation, last_tick, branch, same_events, is_played: false, notes: Notes::default(), endings: None }
     }
 
     fn with_draws(&self, mut branch: Branch, variation: &Variation) -> Branch {
@@ -182,20 +243,23 @@ impl Replays {
         branch
     }
 
-    fn horizon(&self, variation: &Variation) -> u64 {
-        match variation {
+    fn horizon(&self, playing: &Playing) -> u64 {
+        playing.last_tick.min(match playing.variation {
             Variation::Cured(_) => self.end + TIMEOUTS_TO_CURE * u64::from(self.settings.timeout_ticks),
             _ => self.end + self.slack(),
-        }
+        })
     }
 
     fn play(&self, playing: &mut Playing, slice: &mut Slice) -> Option<()> {
-        let horizon = Moment::after_tick(self.horizon(&playing.variation));
+        let horizon = Moment::after_tick(self.horizon(playing));
         while !playing.is_played {
             playing.branch.play_slice(horizon, self.run().event_count() + MAX_EXTRA_EVENTS, slice).then_some(())?;
             let is_edited = matches!(&playing.variation, Variation::Without { lines, .. } if !lines.is_empty());
             match is_edited.then(|| self.baseline.with_stranded_lines_following(&playing.branch)).flatten() {
-                Some(lines) => playing.branch = self.with_draws(self.baseline.resumed_with(lines), &playing.variation),
+                Some(lines) => {
+                    playing.branch = self.with_draws(self.baseline.resumed_with(lines), &playing.variation);
+                    playing.same_events = playing.branch.event_count();
+                }
                 None => playing.is_played = true,
             }
         }
@@ -205,12 +269,13 @@ impl Replays {
     fn read(&self, playing: &mut Playing, slice: &mut Slice) -> Option<Results> {
         let history = playing.branch.history();
         let events_until = |tick: u64| history.moments().partition_point(|moment| moment.tick <= tick);
+        let (last, is_whole) = (events_until(self.horizon(playing)), playing.last_tick == WHOLE);
+        playing.notes.adopt(&self.notes, history, playing.same_events.min(events_until(self.end)).min(last));
         let mut chains = Chains { record: Record::resume(history, take(&mut playing.notes)) };
-        if playing.endings.is_none() && chains.record.read_to(events_until(self.end), slice) {
+        if is_whole && playing.endings.is_none() && chains.record.read_to(events_until(self.end), slice) {
             playing.endings = Some(chains.endings());
         }
-        let last = events_until(self.horizon(&playing.variation));
-        if playing.endings.is_none() || !chains.record.read_to(last, slice) {
+        if is_whole && playing.endings.is_none() || !chains.record.read_to(last, slice) {
             playing.notes = chains.record.into_notes();
             return None;
         }
@@ -222,7 +287,10 @@ impl Replays {
             Happening { step: step.clone(), tick, latency }
         };
         let happened = chains.happened().map(happening).collect();
-        Some(Results { happened, endings: playing.endings.take()?, late_endings: chains.endings() })
+        let late_endings = if is_whole { chains.endings() } else { Vec::new() };
+        playing.notes = chains.record.into_notes();
+        let ticks = playing.branch.last_moment(playing.same_events).tick.min(playing.last_tick)..playing.last_tick;
+        Some(Results { ticks, happened, endings: playing.endings.take().unwrap_or_default(), late_endings })
     }
 }
 
