@@ -3,9 +3,10 @@
 use super::cancellation;
 use super::png::Renderer;
 use super::progress::Progress;
-use paxos_export::picture::gif::{Film, GifEncoder, MAX_EVENTS, MAX_SECONDS};
+use paxos_export::picture::gif::{Film, GifEncoder, MAX_EVENTS, MAX_SECONDS, Scene};
 use paxos_export::{ExportError, ExportOptions};
 use paxos_session::Session;
+use rayon::prelude::*;
 
 /// Returns the file, or `None` after Ctrl-C.
 pub fn make(run: &Session, options: &ExportOptions, frames: usize) -> Result<Option<Vec<u8>>, String> {
@@ -22,9 +23,18 @@ pub fn make(run: &Session, options: &ExportOptions, frames: usize) -> Result<Opt
     cancellation::listen();
     let (renderer, mut encoder, total) = (Renderer::new()?, GifEncoder::default(), film.progress().1);
     let mut progress = Progress::start(Some(total as u64));
-    while let Some(scene) = film.next_scene() {
-        let pixels = renderer.pixels(&scene.svg, 1.0)?.take_demultiplied();
-        encoder.add(&scene, &pixels).map_err(|error| error.to_string())?;
+    let mut rendered = Vec::<(Scene, Vec<u8>)>::new();
+    loop {
+        let scenes: Vec<_> = std::iter::from_fn(|| film.next_scene()).take(2 * rayon::current_num_threads()).collect();
+        if scenes.is_empty() && rendered.is_empty() {
+            break;
+        }
+        // Only the encoding needs the scenes in order, so the other threads render the next ones meanwhile.
+        let encode = || rendered.iter().try_for_each(|(scene, pixels)| encoder.add(scene, pixels));
+        let render = |scene: Scene| renderer.pixels(&scene.svg, 1.0).map(|pixels| (scene, pixels.take_demultiplied()));
+        let (encoded, next) = rayon::join(encode, || scenes.into_par_iter().map(render).collect::<Result<_, _>>());
+        encoded.map_err(|error| error.to_string())?;
+        rendered = next?;
         if cancellation::is_cancelled() {
             return Ok(None);
         }

@@ -10,7 +10,6 @@ use crate::picture::runs::{Pane, Rect, panes, runs};
 use crate::picture::slide::{run_at_end, share_row, without_hidden};
 use crate::picture::stage::{StagePicture, draw_node, draw_token};
 use crate::picture::svg::Svg;
-use paxos_drawing::draw::px;
 use paxos_drawing::stage::geometry::Point;
 use paxos_drawing::stage::lanes::{Lanes, updated_lanes};
 use paxos_drawing::stage::node::{label_areas, place_nodes};
@@ -33,6 +32,8 @@ const MAX_COMPACT_NODES: usize = 6;
 const MAX_ZOOM: f64 = 1.2;
 /// A message's nose and trail reach this far beyond its label.
 const TOKEN_MARGIN: f64 = 24.0;
+/// Keeps whatever overflows the backdrop off the messages below it. Clipping it would take a quarter of the time.
+const SHEET_GAP: usize = 32;
 
 /// The scenes of a GIF, in order.
 #[derive(Clone)]
@@ -167,7 +168,7 @@ impl Film {
     pub fn next_scene(&mut self) -> Option<Scene> {
         let (plan, shot) = (&*self.plan, self.plan.shots.get(self.done)?);
         let mut pen = Pen::new(&plan.session, &plan.options);
-        let mut sheet = SpriteSheet { cells: Vec::new(), svg: Svg::default(), bottom: plan.height };
+        let mut sheet = SpriteSheet { cells: Vec::new(), svg: Svg::default(), bottom: plan.height + SHEET_GAP };
         self.done += 1;
         plan.draw_surroundings(&mut pen, self.done - 1);
         if let Some(explanation) = &shot.explanation {
@@ -185,10 +186,7 @@ impl Film {
             }
         }
         let mut svg = pen.svg.document(WIDTH as f64, sheet.bottom as f64, "");
-        // The nested element keeps the backdrop off the messages below it.
-        svg.open("svg", &[("width", &px(WIDTH as f64)), ("height", &px(plan.height as f64))]);
         svg.put(&backdrop);
-        svg.close("svg");
         svg.put(&sheet.svg.take());
         let (height, sheet_height) = (plan.height, sheet.bottom);
         Some(Scene {
