@@ -18,6 +18,7 @@ use paxos_plan::{
     Survey, Table,
 };
 use paxos_session::scenario::{Scenario, format};
+use rayon::prelude::*;
 use serde::Serialize;
 use std::ffi::OsString;
 use unicode_width::UnicodeWidthStr;
@@ -170,7 +171,7 @@ fn play(scenario: &Scenario, seeds: u32) -> Result<Option<Table>, String> {
     let mut survey =
         Survey::new(scenario, seeds).map_err(|error| error.text(Lang::EN.with_names(scenario.settings.names())))?;
     let mut progress = Progress::start(Some(survey.progress().1 as u64));
-    while survey.advance() {
+    while survey.advance_on_threads(rayon::current_num_threads()) {
         if is_cancelled() {
             return Ok(None);
         }
@@ -254,7 +255,7 @@ impl TableReport {
             answer: table.answer(lang),
             advice: table.advice(lang),
             notes: table.notes(lang),
-            rows: table.rows.iter().map(|row| RowReport::new(row, table, page, lang)).collect(),
+            rows: table.rows.par_iter().map(|row| RowReport::new(row, table, page, lang)).collect(),
         }
     }
 

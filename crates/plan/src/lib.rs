@@ -95,6 +95,27 @@ impl Survey {
         true
     }
 
+    /// Like [`Self::advance`], but gives each of these threads all runs of one leader and seed. The results are the same.
+    pub fn advance_on_threads(&mut self, thread_count: usize) -> bool {
+        // The runs of the first steady cluster last longer, so the others wait until it is known.
+        if self.current.is_some() || self.starts.is_empty() || self.results.iter().all(Vec::is_empty) {
+            return self.advance();
+        }
+        let starts = self.starts.split_off(self.starts.len().saturating_sub(thread_count));
+        let (deployment, failures) = (&self.deployment, &self.failures);
+        let play = |(leader, seed): (NodeId, u64)| {
+            let steady = Drill::steady(&deployment.cluster(), leader, seed);
+            steady.map_or_default(|steady| Vec::from_iter(failures.iter().map(|it| steady.suffer(*it, false))))
+        };
+        std::thread::scope(|scope| {
+            let threads = Vec::from_iter(starts.into_iter().rev().map(|start| scope.spawn(move || play(start))));
+            for played in threads.into_iter().map(|thread| thread.join().expect("a drill ends")) {
+                self.results.iter_mut().zip(played).for_each(|(all, result)| all.push(result));
+            }
+        });
+        true
+    }
+
     /// Returns the number of runs that are done, and the number of all.
     pub fn progress(&self) -> (usize, usize) {
         let left = self.current.as_ref().map_or(0, |(_, index)| self.failures.len() - index);

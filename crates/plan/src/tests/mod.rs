@@ -40,6 +40,15 @@ fn table(protocol: ProtocolName, layout: &[usize], more: &str) -> Table {
 }
 
 #[test]
+fn threads_do_not_change_the_table() {
+    let survey = || Survey::new(&scenario(ProtocolName::Raft, &[2, 1], ""), 2).expect("a survey");
+    let mut threaded = survey();
+    while threaded.advance_on_threads(2) {}
+    let [alone, threaded] = [survey(), threaded].map(|survey| format!("{:?}", survey.finish().expect("a table").rows));
+    assert_eq!(threaded, alone);
+}
+
+#[test]
 fn where_only_servers_are_lost_a_cluster_goes_on_with_a_majority_of_its_voters() {
     let layouts: [&[usize]; 5] = [&[2, 1], &[3, 2], &[1, 1, 1], &[2, 2, 1], &[2, 2]];
     for (protocol, layout) in log_protocols().flat_map(|protocol| layouts.map(|layout| (protocol, layout))) {
