@@ -7,22 +7,31 @@ use super::input::{self, InputFile};
 use super::output::{self, CliError};
 use paxos_session::Session;
 use paxos_session::scenario::{Scenario, parse};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 /// Tools generate anchors such as `#fn:1` for footnotes, figures, tables, sections and citations.
 const GENERATED_ANCHORS: &str = "fn fnref footnote note fig eq tbl tab lst sec ch chap ref cite bib";
 
+/// What precedes an anchor that the document defines itself.
+const ANCHOR_STARTS: [&str; 9] = ["id=", "id=\"", "id='", "name=\"", "name='", "{#", "{ #", "{: #", "\n("];
+/// Bounds the memory for a minified page.
+const MAX_ANCHOR_CHARACTERS: usize = 200;
+
 /// The words that blocks.js reads after `# embed:`.
 const BLOCK_OPTIONS: &str = "show moment end speed loop autoplay readonly controls theme lang height id pin off";
 
 struct Tutorial {
     path: PathBuf,
-    text: String,
     /// Each figure, with its scenario if that can be read from here.
     figures: Vec<(Figure, Option<Scenario>)>,
-    links: BTreeSet<(u32, String)>,
+    /// The index of the first figure with each id.
+    positions: BTreeMap<String, usize>,
+    /// The target and the line of each link.
+    links: BTreeSet<(String, u32)>,
+    /// The word after each of the [`ANCHOR_STARTS`].
+    anchors: BTreeSet<String>,
 }
 
 /// Returns one `FILE:LINE: problem` line for each broken reference in these files and folders.
@@ -30,7 +39,7 @@ pub fn problems(arguments: &[OsString], inputs: &[InputFile]) -> Result<Vec<Stri
     let on_disk = files::documents(arguments)?.into_iter().filter_map(Tutorial::read);
     // A pipe can be read only once, and has no extension.
     let piped = inputs.iter().filter(|input| input.is_document && input::document_kind(input.name.as_ref()).is_none());
-    let piped = piped.map(|input| Tutorial::new(input.name.clone().into(), DocumentKind::Markdown, input.text.clone()));
+    let piped = piped.map(|input| Tutorial::new(input.name.clone().into(), DocumentKind::Markdown, &input.text));
     Ok(on_disk.chain(piped).flat_map(|tutorial| tutorial.problems()).collect())
 }
 
@@ -49,19 +58,32 @@ impl Tutorial {
     fn read(path: PathBuf) -> Option<Self> {
         let kind = input::document_kind(path.as_os_str())?;
         let (_, text) = input::text(path.as_os_str()).ok()?;
-        Some(Self::new(path, kind, text))
+        Some(Self::new(path, kind, &text))
     }
 
-    fn new(path: PathBuf, kind: DocumentKind, text: String) -> Self {
-        let (figures, links) = kind.figures_and_links(&text);
-        let figures = figures.into_iter().map(|figure| (scenario_of(&figure, &path), figure));
-        Self { figures: figures.map(|(scenario, figure)| (figure, scenario)).collect(), path, text, links }
+    fn new(path: PathBuf, kind: DocumentKind, text: &str) -> Self {
+        let (figures, links) = kind.figures_and_links(text);
+        let ids = figures.iter().enumerate().filter_map(|(index, it)| Some((it.options.get("id")?.clone(), index)));
+        let anchor = |(at, start): (usize, &str)| {
+            text[at + start.len()..].chars().take_while(|it| !it.is_whitespace()).take(MAX_ANCHOR_CHARACTERS).collect()
+        };
+        let with_scenario = |figure: Figure| {
+            let scenario = scenario_of(&figure, &path);
+            (figure, scenario)
+        };
+        Self {
+            positions: ids.rev().collect(),
+            figures: figures.into_iter().map(with_scenario).collect(),
+            links: links.into_iter().map(|(line, target)| (target, line)).collect(),
+            anchors: ANCHOR_STARTS.iter().flat_map(|start| text.match_indices(start)).map(anchor).collect(),
+            path,
+        }
     }
 
     fn problems(&self) -> Vec<String> {
         let mut found = Vec::new();
         for (index, (figure, scenario)) in self.figures.iter().enumerate() {
-            let same_id = figure.options.get("id").and_then(|id| Some((id, self.position_of(id)?)));
+            let same_id = figure.options.get("id").and_then(|id| Some((id, *self.positions.get(id)?)));
             if let Some((id, first)) = same_id.filter(|(_, first)| *first < index) {
                 let line = self.figures[first].0.line;
                 found.push((figure.line, format!("the figure on line {line} already has the id “{id}”.")));
@@ -75,7 +97,7 @@ impl Tutorial {
                 found.extend(problem.map(|problem| (figure.line, format!("“{name}” is wrong: {problem}"))));
             }
         }
-        for (line, target) in &self.links {
+        for (line, target) in BTreeSet::from_iter(self.links.iter().map(|(target, line)| (line, target))) {
             found.extend(
                 self.link_problem(*line, target).map(|why| (*line, format!("the link “{target}” is broken: {why}"))),
             );
@@ -95,9 +117,7 @@ impl Tutorial {
         for value in ["moment", "end"].into_iter().filter_map(option).filter(|value| is_name(value)) {
             slips.push(format!("“{value}” is not a moment. For a caption, write “caption:{value}”."));
         }
-        let own = option("id").map_or_default(|id| format!("#{id}:"));
-        let links = self.links.iter().filter(|_| !own.is_empty());
-        let links: Vec<_> = links.filter_map(|(line, target)| Some((*line, target.strip_prefix(&own)?))).collect();
+        let links = option("id").map_or_default(|id| self.links_to(id));
         if option("pin").is_some() && links.last().is_some_and(|(line, _)| *line < figure.line) {
             slips.push("a pinned figure follows the text after it. Move it above its links.".to_owned());
         }
@@ -109,8 +129,11 @@ impl Tutorial {
         slips
     }
 
-    fn position_of(&self, id: &str) -> Option<usize> {
-        self.figures.iter().position(|(figure, _)| figure.options.get("id").is_some_and(|own| own == id))
+    /// Returns the line and the caption of each link to a figure.
+    fn links_to(&self, id: &str) -> BTreeSet<(u32, &str)> {
+        let start = format!("#{id}:");
+        let later = self.links.range((start.clone(), 0)..);
+        later.map_while(|(target, line)| Some((*line, target.strip_prefix(&start)?))).collect()
     }
 
     fn link_problem(&self, line: u32, target: &str) -> Option<String> {
@@ -132,11 +155,11 @@ impl Tutorial {
     /// A link that names no figure, such as `#thm:main`, belongs to the host, unless it misspells a figure's id.
     /// `note` is for one that may be either. npm/build/figure.js has the same rule.
     fn reference_problem(&self, id: &str, caption: &str, note: &dyn Fn()) -> Option<String> {
-        let is_defined = |before: &&str| self.text.contains(&format!("{before}{id}:{caption}"));
-        if ["id=", "id=\"", "id='", "name=\"", "name='", "{#", "{ #", "{: #", "\n("].iter().any(is_defined) {
+        let anchor = format!("{id}:{caption}");
+        if self.anchors.range(anchor.clone()..).next().is_some_and(|defined| defined.starts_with(&anchor)) {
             return None;
         }
-        if let Some((figure, scenario)) = self.position_of(id).map(|index| &self.figures[index]) {
+        if let Some((figure, scenario)) = self.positions.get(id).map(|index| &self.figures[*index]) {
             return self.missing_caption(figure, scenario.as_ref(), caption);
         }
         let has_caption = |scenario: &Scenario| scenario.caption_number(caption).is_some();
