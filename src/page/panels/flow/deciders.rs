@@ -1,6 +1,7 @@
 //! Finds the messages whose loss changes the outcome. Each takes a replay, so they are tried between frames.
 
 use super::hand::drop_or_restore;
+use super::viewport::Viewport;
 use crate::page::state::model::Shared;
 use crate::page::widgets::slices::use_slices;
 use paxos_drawing::flow::{Layout, Weight};
@@ -10,16 +11,19 @@ use paxos_i18n::flow::FlowLabels;
 use paxos_session::Slice;
 use paxos_session::edits::{EditSearch, Previewer};
 use std::cell::RefCell;
+use std::ops::Range;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The flow shows the progress at most this often in one search.
 const MAX_RENDERS: usize = 50;
 
-/// Drops or restores each message. Routine ones come last, because they rarely decide anything.
-pub(super) fn search_of(previewer: Rc<Previewer>, layout: &Layout) -> EditSearch {
+/// Drops or restores each message. Those on the screen come first. Routine ones wait, because they rarely decide
+/// anything.
+pub(super) fn search_of(previewer: Rc<Previewer>, layout: &Layout, on_screen: Range<f64>) -> EditSearch {
+    let seen = layout.tick_at(on_screen.start)..=layout.tick_at(on_screen.end);
     let mut arrows: Vec<_> = layout.chart.arrows.iter().collect();
-    arrows.sort_by_key(|arrow| arrow.weight == Weight::Routine);
+    arrows.sort_by_key(|arrow| (!seen.contains(&arrow.due_tick), arrow.weight == Weight::Routine));
     let edits = arrows.iter().filter_map(|arrow| Some((arrow.id, drop_or_restore(&layout.chart, arrow.id)?)));
     EditSearch::new(previewer, edits.collect())
 }
@@ -31,9 +35,13 @@ pub(super) struct Deciders {
 }
 
 #[hook]
-pub(super) fn use_deciders(previewer: Option<&Shared<Previewer>>, layout: &Shared<Layout>) -> Deciders {
+pub(super) fn use_deciders(
+    previewer: Option<&Shared<Previewer>>,
+    layout: &Shared<Layout>,
+    viewport: &Viewport,
+) -> Deciders {
     let search = use_memo((previewer.cloned(), layout.chart.events.clone()), |(previewer, _)| {
-        Some(Shared::new(RefCell::new(search_of(previewer.as_ref()?.to_rc(), layout))))
+        Some(Shared::new(RefCell::new(search_of(previewer.as_ref()?.to_rc(), layout, viewport.on_screen(layout)))))
     });
     let search = (*search).clone();
     let running = search.clone().filter(|search| !search.borrow().is_over());

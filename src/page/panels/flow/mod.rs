@@ -205,7 +205,7 @@ pub(crate) fn FlowPicture(props: &FlowProps) -> Html {
     let is_drawn = drawn_edit.is_some() || hand.borrow().is_dragging();
     let edit = drawn_edit.or_else(|| hand.borrow().tried_edit(&layout, abilities));
     let Preview { prospect, layout: shown, lags } = preview::use_preview(props, &charted, &viewport, edit, is_drawn);
-    let deciders = deciders::use_deciders(previewer.filter(|_| props.marks_deciders), &layout);
+    let deciders = deciders::use_deciders(previewer.filter(|_| props.marks_deciders), &layout, &viewport);
     let input = input::use_input(&hand, &layout, &viewport, abilities, &props.on_request, &opened);
     let card = card::use_card(props, &hand.borrow(), &charted, &shown, prospect.clone()).filter(|_| !is_busy);
     let is_behind_chain = props.chain().is_some() && card.as_ref().is_some_and(|card| card.yields(&hand.borrow()));

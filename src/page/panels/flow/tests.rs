@@ -197,10 +197,23 @@ fn a_flow_that_cannot_be_edited_selects_and_seeks() {
 #[test]
 fn the_search_marks_the_messages_without_which_nothing_is_chosen() {
     let bench = Bench::new("at 0 crash n3\nat 0 propose n1 \"blue\"\nat 25 crash n1\n");
-    let mut search = search_of(bench.session.previewer().expect("previewer"), &bench.layout);
+    let mut search = search_of(bench.session.previewer().expect("previewer"), &bench.layout, 0.0..0.0);
     while !search.is_over() {
         search.advance(&mut Slice::default());
     }
     let names = search.found().iter().filter_map(|(id, _)| Some(bench.layout.chart.arrow(*id)?.name.to_string()));
     assert_eq!(names.collect::<Vec<_>>(), ["n1->n2 prepare 1.n1", "n2->n1 promise 1.n1", "n1->n2 accept 1.n1"]);
+}
+
+#[test]
+fn the_search_begins_with_the_messages_on_the_screen() {
+    let bench = Bench::new("at 0 crash n3\nat 0 propose n1 \"blue\"\nat 25 crash n1\n");
+    let arrival = bench.layout.chart.arrows.iter().find(|arrow| arrow.name.to_string() == "n1->n2 accept 1.n1");
+    let (id, tick) = arrival.map(|arrow| (arrow.id, arrow.due_tick)).expect("an accept");
+    let on_screen = bench.layout.place_of(tick - 1)..bench.layout.place_of(tick + 1);
+    let mut search = search_of(bench.session.previewer().expect("previewer"), &bench.layout, on_screen);
+    while !search.is_over() {
+        search.advance(&mut Slice::default());
+    }
+    assert_eq!(search.found()[0].0, id);
 }
