@@ -21,7 +21,7 @@
 
   // These parts load beside the core, which then asks for those of the run.
   function loadScreen() {
-    return loadOrStop(embedded ? ["core"] : ["core", "page", ...(location.hash.startsWith("#course") ? ["course"] : /^(#play|$)/.test(location.hash) ? ["gallery", "flow"] : location.hash.startsWith("#p1.") ? [] : ["gallery"])]);
+    return loadOrStop(embedded ? ["core"] : ["core", "page", ...(location.hash.startsWith("#course") ? ["course"] : /^(#play|$)/.test(location.hash) ? ["gallery", "stage", "flow"] : location.hash.startsWith("#p1.") ? [] : ["gallery"])]);
   }
 
   function loadOrStop(names) {

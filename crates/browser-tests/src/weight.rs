@@ -44,11 +44,11 @@ const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
     ("the front page answers its first tap", "index.html", "", ANSWERED, 40),
     ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 740),
-    ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 1_070),
+    ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 980),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 1_000),
     ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 915),
-    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_650),
-    ("all that is stored for offline use", "manual/", "", STORED, 5_780),
+    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_635),
+    ("all that is stored for offline use", "manual/", "", STORED, 5_700),
 ];
 
 /// `e2e weight`. Returns whether every way is within its limit.

@@ -83,6 +83,8 @@ parts! {
         Raft = raft;
         Script = script;
     }
+    /// The picture of the cluster, with its gestures.
+    Stage = stage;
     /// The flow with its edits and previews, and the rows above a live or a shared run.
     Flow = flow;
     /// *Why*, a node's menu and the small dialogs, which a frame or a lesson loads on request.
@@ -92,7 +94,7 @@ parts! {
     /// The gallery's texts.
     Gallery = gallery;
     /// A second run beside the first, and their differences.
-    Comparison = comparison;
+    Comparison = comparison, after &[Stage];
     /// The narrator of a run with questions, and the search for their flaws.
     Questions = questions;
     /// The course's texts and screens, and the panel of an exercise.
@@ -100,7 +102,7 @@ parts! {
     /// The screen of a puzzle, its search, and the texts of the built-in ones.
     Puzzles = puzzles, after &[Flow, Panels, Questions, Course];
     /// The practice screen, and the dealers of its cards.
-    Practice = practice, after &[Synod, Raft, Zab, Questions, Course], styled by "practice.css";
+    Practice = practice, after &[Synod, Raft, Zab, Stage, Questions, Course], styled by "practice.css";
     /// The course's contents, with the search, the glossary and the chapters' summaries.
     Contents = contents, after &[Page, Gallery, Questions, Course];
     Editor = editor, after &[Page, Gallery, Questions, Course];
@@ -111,7 +113,7 @@ parts! {
     /// The Check dialog, which a frame can open too.
     Check = check, after &[Panels];
     /// The stills of a printed figure.
-    Print = print;
+    Print = print, after &[Stage];
     /// *Plan a cluster*, and the dialogs that can open a run of any protocol.
     Tools = tools, after Tools.all_before(), styled by "tools.css";
     /// The sandbox for users' JavaScript. It is a program of its own, so nothing passes its gate.

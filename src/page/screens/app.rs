@@ -61,7 +61,10 @@ pub fn App() -> Html {
     let arrangement = use_arrangement(&page);
     let has_panels = use_panels(&page, arrangement.why);
     let has_flow = use_part(Part::Flow, arrangement.waits_for_flow);
-    use_mark_when_drawn(has_flow || !arrangement.waits_for_flow);
+    let shows_stage =
+        screen.has_stage() && !offer.shows_puzzle && !offer.shows_table && arrangement.picture != Picture::Flow;
+    let has_stage = use_part(Part::Stage, shows_stage);
+    use_mark_when_drawn((has_flow || !arrangement.waits_for_flow) && (has_stage || !shows_stage));
     use_later_part(Part::Flow, screen.has_stage());
     let panel = use_panel(&regions, &page, (arrangement.why && has_panels).then_some(&page.shown));
     let flow_or_room = || {

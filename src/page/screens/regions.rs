@@ -90,12 +90,15 @@ impl Regions {
     /// `hint` shows while no tool is armed. Without one, there are no tools.
     pub fn stage(&self, page: &PageState, hint: Option<AttrValue>) -> Html {
         let shown = &page.shown;
-        let stage = html! {
-            <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.controller.clock()} lang={page.lang}
-                selection={selection_on_stage(page)} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
-                on_rename={page.may_rename().then(|| self.on_rename.clone())}
-                refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
+        let stage = || {
+            html! {
+                <Stage view={shown.view.clone()} history={shown.history.clone()} clock={self.controller.clock()} lang={page.lang}
+                    selection={selection_on_stage(page)} on_select={self.on_select.clone()} on_command={self.on_command.clone()}
+                    on_rename={page.may_rename().then(|| self.on_rename.clone())}
+                    refusal={(*self.refusal).clone()} read_only={self.read_only} panel_asked={page.panel_asked} scope={page.stage_scope()} />
+            }
         };
+        let stage = if has_part(Part::Stage) { part::stage(stage) } else { Html::default() };
         html! {
             <div class="stage-box" id="stage" tabindex="-1">
                 if shown.view.log.is_some() {
@@ -158,7 +161,9 @@ impl Regions {
                     {part::questions(|| html! { <guide::MoveRings controller={controller.clone()} {tour} /> })}
                 }
                 <TermTip lang={page.lang} revision={shown.revision} />
-                <Gestures controller={controller.clone()} lang={page.lang} refusal={(*self.refusal).clone()} />
+                if has_part(Part::Stage) {
+                    {part::stage(|| html! { <Gestures controller={controller.clone()} lang={page.lang} refusal={(*self.refusal).clone()} /> })}
+                }
             </>
         }
     }

@@ -77,8 +77,8 @@ impl Arrangement {
         arrangement
     }
 
-    /// Whether the playground opens this scenario with a flow that it has to wait for.
-    pub fn opens_with_flow(scenario: &Scenario, chosen: Panels, room: Room) -> bool {
+    /// Returns how the playground opens this scenario.
+    pub fn opening(scenario: &Scenario, chosen: Panels, room: Room) -> Self {
         let settings = &scenario.settings;
         let task = Task::of(scenario, scenario.is_puzzle());
         let situation = Situation { task, has_comparison: settings.beside.is_some(), ..Situation::default() };
@@ -91,8 +91,8 @@ impl Arrangement {
             is_shared: false,
         };
         let bare = Self::bare(room);
-        contents.facts.is_live
-            || bare.on_workbench(situation, &contents, bare.as_shown(chosen, contents.facts)).waits_for_flow
+        let opening = bare.on_workbench(situation, &contents, bare.as_shown(chosen, contents.facts));
+        Self { waits_for_flow: opening.waits_for_flow || contents.facts.is_live, ..opening }
     }
 
     /// Returns the view of a `show` line that opens the same picture.

@@ -8,6 +8,7 @@ use super::route::{CourseScreen, RouteAction};
 use super::storage::stuck::StuckCode;
 use super::storage::tab::TabEntry;
 use super::storage::{Startup, Visit};
+use super::workbench::Picture;
 use super::{Action, AppState, Dialog, EditorAction, PageAction, PageEffect, RunAction, WorkbenchAction};
 use paxos_course::Panel;
 use paxos_engine::specs::ProtocolName;
@@ -64,10 +65,10 @@ impl PartSet {
     }
 
     pub fn of_scenario(scenario: &Scenario) -> Self {
-        let compared = |protocol| Self::of([Part::Comparison]) | Self::of_protocol(protocol);
+        let compared = |protocol| Self::with_bases(Part::Comparison) | Self::of_protocol(protocol);
         let beside = scenario.settings.comparison_settings().map_or(Self::NONE, |it| compared(it.protocol));
         // A wrong answer's detour is a comparison run.
-        let detours = Self::of([Part::Comparison]).when(scenario.has_questions());
+        let detours = Self::with_bases(Part::Comparison).when(scenario.has_questions());
         let questions = Self::of([Part::Questions]).when(scenario.asks_anything()) | detours;
         let has_chain = scenario.has_explained_caption() || scenario.settings.presentation.shown.chain.is_some();
         Self::of_protocol(scenario.settings.protocol)
@@ -78,7 +79,11 @@ impl PartSet {
             | Self::of([Part::State]).when(scenario.settings.given_state().is_some())
             | Self::with_bases(Part::Table).when(scenario.is_bare_state())
             | Self::of([Part::Flow, Part::Panels]).when(has_chain)
-            | Self::of([Part::Flow]).when(FrameView::opening(None, scenario).needs_flow())
+            | Self::of_view(FrameView::opening(None, scenario))
+    }
+
+    fn of_view(view: FrameView) -> Self {
+        Self::of([if view.needs_flow() { Part::Flow } else { Part::Stage }])
     }
 
     fn of_puzzles() -> Self {
@@ -109,7 +114,7 @@ impl PartSet {
     /// Returns the parts of the first link that works, or else those of the first scenario.
     fn of_first_link(links: &[Option<&String>], loaded: Self, needs: &dyn Fn(&Scenario) -> Self) -> Self {
         let parts = links.iter().flatten().find_map(|link| Self::of_linked_scenario(link, loaded, needs));
-        parts.unwrap_or_else(|| Self::of_protocol(ProtocolName::default()))
+        parts.unwrap_or_else(|| Self::of_protocol(ProtocolName::default()) | Part::Stage)
     }
 
     /// The editor while it shows only code, which cannot choose another protocol.
@@ -131,11 +136,11 @@ impl PartSet {
                     Part::Tools,
                 ]))
             }
-            CourseScreen::Practice(_) => Self::of([Part::Practice]) | Self::of_protocol(ProtocolName::default()),
+            CourseScreen::Practice(_) => Self::with_bases(Part::Practice) | Self::of_protocol(ProtocolName::default()),
             CourseScreen::Contents | CourseScreen::Glossary => {
                 Self::of([Part::Contents, Part::Gallery]) | Self::of_protocol(ProtocolName::default())
             }
-            CourseScreen::Level(_) => Self::of_code_editor(),
+            CourseScreen::Level(_) => Self::of_code_editor() | Part::Stage,
             // Only its text says which protocol a puzzle needs. The first ones need the default.
             CourseScreen::Puzzle(_) | CourseScreen::Puzzles if !loaded.contains(Self::of_puzzles()) => {
                 Self::of_puzzles() | Self::of_protocol(ProtocolName::default())
@@ -158,7 +163,7 @@ impl PartSet {
             return Some(default | Part::Gallery);
         }
         if visit.needs_live_cluster() {
-            return Some(default | Part::Gallery | Part::Flow);
+            return Some(default | Part::Gallery | Part::Stage | Part::Flow);
         }
         let fragment = visit.entry.link.as_deref()?;
         let course = Self::of([Part::Course]);
@@ -185,11 +190,12 @@ impl PartSet {
         let links = [saved, visit.link_of_run(), last.as_ref().map(|run| &run.link)];
         let run = || Self::of_first_link(&links, loaded, &Self::of_scenario);
         let with_picture = |scenario: &Scenario| {
-            let has_flow = Arrangement::opens_with_flow(scenario, startup.panels, startup.room);
+            let opening = Arrangement::opening(scenario, startup.panels, startup.room);
             // The page compares a run with its original in the gallery, all of whose runs have captions.
             let may_have_original = scenario.captions().next().is_some();
-            Self::of_scenario(scenario)
-                | Self::of([Part::Flow]).when(has_flow)
+            Self::of_scenario(scenario).without(Self::of([Part::Stage]))
+                | Self::of([Part::Stage]).when(opening.picture != Picture::Flow)
+                | Self::of([Part::Flow]).when(opening.waits_for_flow)
                 | Self::of([Part::Gallery]).when(may_have_original)
         };
         let has_exact_link = || links.iter().flatten().next().is_some_and(|it| link::decode(it).is_ok());
@@ -209,9 +215,10 @@ impl PartSet {
             (Some(_), Some(scenario)) => Self::of_scenario(scenario) | run().when(visit.entry.link.is_some()),
             (Some(_), None) => run(),
         };
-        let flow = Self::of([Part::Flow]).when(embed.and_then(|embed| embed.show).is_some_and(FrameView::needs_flow));
+        let shown = embed.and_then(|embed| embed.show);
+        let needed = shown.map_or(needed, |view| needed.without(Self::of([Part::Stage])) | Self::of_view(view));
         let chain = Self::of([Part::Panels]).when(embed.is_some_and(|embed| embed.opens_chain));
-        (needed | flow | chain | Self::of_stuck_code(visit)).without(loaded)
+        (needed | chain | Self::of_stuck_code(visit)).without(loaded)
     }
 }
 

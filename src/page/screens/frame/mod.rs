@@ -65,6 +65,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     let view = if has_chain { FrameView::Diagram } else { view };
     let has_panels = use_panels(&page, view == FrameView::Why || page.workbench.inquiry.consequence().is_some());
     let has_flow = use_part(Part::Flow, matches!(view, FrameView::Diagram | FrameView::Panels));
+    use_part(Part::Stage, !is_puzzle && matches!(view, FrameView::Stage | FrameView::Why));
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
     let diagram = (view == FrameView::Diagram && has_flow && !shows_strip(&page)).then(|| flow(&regions, &page));
     let is_as_on_poster = view == first_view && matches!(view, FrameView::Stage | FrameView::Diagram);

@@ -39,18 +39,24 @@ fn play(mut tab: Tab) {
 
 #[test]
 fn an_address_loads_only_what_it_shows() {
-    assert_eq!(parts(&frame(&fragment(RAFT))), "raft");
-    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft comparison");
+    assert_eq!(parts(&frame(&fragment(RAFT))), "raft stage");
+    assert_eq!(parts(&frame(&fragment(&format!("{RAFT}\nbeside zab")))), "zab raft stage comparison");
     assert_eq!(parts(&Tab::open(&fragment(RAFT))), "raft flow page");
     assert_eq!(parts(&Tab::open(&fragment(&format!("{RAFT}\ncaption \"Look.\"")))), "raft flow page gallery");
-    assert_eq!(parts(&frame("#raft-election")), "raft gallery");
-    assert_eq!(parts(&frame("#raft-elektion")), "synod gallery");
+    assert_eq!(parts(&frame("#raft-election")), "raft stage gallery");
+    assert_eq!(parts(&frame("#raft-elektion")), "synod stage gallery");
     assert_eq!(parts(&Tab::open("#raft-election")), "raft flow page gallery");
-    assert_eq!(parts(&Tab::open("#p1.broken")), "synod page gallery");
-    assert_eq!(parts(&Tab::open("#course/two-answers")), "synod page comparison questions course");
-    assert_eq!(parts(&Tab::open("#course/puzzle-figure-8")), "synod raft flow panels page questions course puzzles");
+    assert_eq!(parts(&Tab::open("#p1.broken")), "synod stage page gallery");
+    assert_eq!(parts(&Tab::open("#course/two-answers")), "synod stage page comparison questions course");
+    assert_eq!(
+        parts(&Tab::open("#course/puzzle-figure-8")),
+        "synod raft stage flow panels page questions course puzzles"
+    );
     assert_eq!(parts(&Tab::open("#course/search/lock")), "synod page gallery questions course contents");
-    assert_eq!(parts(&Tab::open("#course/level-01-majority")), "script page gallery questions course editor runtime");
+    assert_eq!(
+        parts(&Tab::open("#course/level-01-majority")),
+        "script stage page gallery questions course editor runtime"
+    );
 }
 
 #[test]
@@ -61,21 +67,21 @@ fn a_link_that_opens_in_the_flow_asks_for_it_together_with_its_protocol() {
     };
     assert_eq!([Room::Narrow, Room::Wide].map(|room| missing(RAFT, room)), ["raft flow"; 2]);
     assert_eq!(missing(&format!("{RAFT}\ncaption \"The flow shows this too.\""), Room::Wide), "raft flow");
-    assert_eq!(missing("paxos 1", Room::Wide), "synod");
+    assert_eq!(missing("paxos 1", Room::Wide), "synod stage");
 }
 
 #[test]
 fn a_frame_follows_a_short_address_once_the_gallery_has_arrived() {
     let mut tab = frame(&fragment(RAFT));
     tab.go("#zab-election");
-    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("zab raft gallery", "zab"));
+    assert_eq!((parts(&tab).as_str(), tab.view().protocol.word()), ("zab raft stage gallery", "zab"));
 }
 
 #[test]
 fn check_in_a_frame_loads_no_other_protocol() {
     let mut tab = frame(&fragment(RAFT));
     tab.send(PageAction::Dialog(Some(Dialog::Check)));
-    assert_eq!(parts(&tab), "raft panels check");
+    assert_eq!(parts(&tab), "raft stage panels check");
 }
 
 #[test]
