@@ -221,8 +221,8 @@ async fn a_second_visit_starts_from_the_kept_program(fixture: Fixture) -> Result
     fixture.site.allow_service_worker();
     let page = fixture.open("embed.html").await?;
     let kept =
-        "return caches.keys().then(async ([name]) => name && (await (await caches.open(name)).keys()).length > 1)";
-    page.until("the core and the protocol are kept", kept).await?;
+        "return caches.keys().then(async ([name]) => name && (await (await caches.open(name)).keys()).length > 2)";
+    page.until("the core, the protocol and the stage are kept", kept).await?;
     fixture.site.fail(".wasm.bin", Fault::Other(b"not a program".to_vec()));
     page.goto(&fixture.site.url("embed.html?again")).await?;
     page.mounted().await?;
