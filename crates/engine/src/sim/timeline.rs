@@ -49,6 +49,8 @@ pub struct Timeline<P: Runnable> {
     entries: Arc<[ScriptEntry]>,
     /// Saved states, each with the number of the block that it starts.
     keyframes: Vec<(usize, Arc<Simulation<P>>)>,
+    /// The block from whose keyframe on the draws are pinned. No replay may run into it from an earlier state.
+    pinned_block: Option<usize>,
     /// Extra saved states near the end of the run, each with its block number. See [`RECENT_STATES`].
     recent: Vec<(usize, Arc<Simulation<P>>)>,
     /// The state after the most recently replayed block, with the next block's number. Sequential reads resume here.
@@ -81,6 +83,7 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
         Self {
             entries: entries.into(),
             keyframes: Vec::new(),
+            pinned_block: None,
             recent: Vec::new(),
             replay_cache: RefCell::default(),
             moments: Vec::new(),
@@ -128,7 +131,8 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
     pub fn pin_draws(&mut self, log: Arc<DrawLog>) {
         self.frontier.dice = Dice::Pinned(log);
         // A replay of the later events must meet the same draws.
-        if let Some((_, keyframe)) = self.keyframes.last_mut() {
+        if let Some((block, keyframe)) = self.keyframes.last_mut() {
+            self.pinned_block = Some(*block);
             Arc::make_mut(keyframe).dice = self.frontier.dice.clone();
         }
         self.recent.clear();
@@ -168,7 +172,7 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
         let Some(mut state) = read_to.map(|(_, state)| state).or_else(|| self.start_of(block)) else { return };
         let left = self.moments.len() - block * KEYFRAME_EVENTS;
         self.replay_events(&mut state, left.min(KEYFRAME_EVENTS), each);
-        if left >= KEYFRAME_EVENTS {
+        if left >= KEYFRAME_EVENTS && self.pinned_block != Some(block + 1) {
             self.replay_cache.replace(Some((block + 1, state)));
         }
     }
@@ -256,16 +260,16 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
         }
     }
 
-    /// Drops every other keyframe if they hold too many messages. The first and the last one stay.
+    /// Drops every other keyframe if they hold too many messages. The first, the last and the pinned one stay.
     fn thin_keyframes(&mut self) {
         let count = self.keyframes.len();
         let held = || self.keyframes.iter().map(|(_, state)| state.flights.len()).sum::<usize>();
         // The product spares an ordinary run the sum.
         if count * self.frontier.flights.len() > MAX_KEYFRAME_MESSAGES && held() > MAX_KEYFRAME_MESSAGES {
             let mut index = 0;
-            self.keyframes.retain(|_| {
+            self.keyframes.retain(|(block, _)| {
                 index += 1;
-                index % 2 == 1 || index == count
+                index % 2 == 1 || index == count || self.pinned_block == Some(*block)
             });
         }
     }

@@ -2,8 +2,10 @@
 
 use super::*;
 use crate::common::long::usual_or_long;
-use paxos_engine::sim::KEYFRAME_EVENTS;
-use paxos_session::scenario::gallery;
+use paxos_engine::node::NodeId;
+use paxos_engine::sim::{Command, DrawLog, KEYFRAME_EVENTS, Moment, ScriptAction, ScriptEntry, Timeline};
+use paxos_protocols::raft::Raft;
+use paxos_session::scenario::{ScenarioProtocol, gallery, parse};
 use paxos_session::{EventView, LinkOptions, NodeView, TraceView, probe};
 use std::rc::Rc;
 
@@ -175,4 +177,22 @@ fn clients_send_their_whole_load() {
         assert!(opened.faithful);
         assert_eq!(opened.session.digest(), session.digest());
     }
+}
+
+#[test]
+fn a_run_with_pinned_draws_replays_as_it_was_played() {
+    let settings = parse("paxos 1\nprotocol raft\nnodes 5\nload 50 pause 5").expect("a scenario").settings;
+    let mut timeline = Timeline::<Raft>::new(Raft::config(&settings), settings.setup(), Vec::new());
+    let (fork, end) = (Moment::after_tick(400), Moment::after_tick(1_200));
+    while timeline.advance(end) {}
+    let blocks = |timeline: &Timeline<Raft>| 0..timeline.moments().len().div_ceil(KEYFRAME_EVENTS);
+    let draws = blocks(&timeline).fold(DrawLog::default(), |log, block| timeline.record_draws(block, log));
+    let crash = ScriptAction::Command(Command::Crash(NodeId::FIRST));
+    let entries = vec![ScriptEntry { at: Some(Moment::at_tick(401)), act: crash }];
+    timeline.rewrite(timeline.position_at(fork), fork, 0, entries);
+    timeline.pin_draws(draws.into());
+    while timeline.advance(end) {}
+    let mut replayed = Vec::new();
+    blocks(&timeline).for_each(|block| timeline.replay_block(block, |event, _| replayed.push(event.moment)));
+    assert!(replayed == timeline.moments());
 }
