@@ -34,8 +34,8 @@
 //! ## Modules
 //!
 //! `suite` runs the cases, `page` drives a page, `browser` starts the engines, `process` stops them, `server` serves
-//! the files and `axe` checks accessibility. `shot`, `screens`, `measure`, `bench`, `soak`, `data_files` and
-//! `weight` are the other commands.
+//! the files and `axe` checks accessibility. `shot`, `screens`, `measure`, `bench`, `features`, `soak`,
+//! `data_files` and `weight` are the other commands.
 
 mod axe;
 mod bench;
@@ -43,6 +43,7 @@ mod browser;
 mod cases;
 // The tests serve files with the same content types as `./dev serve`.
 mod data_files;
+mod features;
 mod film;
 mod flow_times;
 mod keys;
@@ -76,6 +77,7 @@ e2e screens [TEXT,…] [--dir dist]                              takes the fixed
 e2e measure [FILE][#LINK] [--seconds N] …                      main-thread time and frame rate (`e2e measure --help`)
 e2e weight  [--bytes] [--files] …                              bytes and seconds of a first visit (`e2e weight --help`)
 e2e bench   [--stateright N] [--largest] …                     the checker's speed in the page (`e2e bench --help`)
+e2e features --program FILE …                                 times each feature (`e2e features --help`)
 e2e soak    [--minutes N] [--seed N] …                         plays for an hour in one tab (`e2e soak --help`)
 e2e files   FOLDER [--dir dist]                                time and memory of opening ZooKeeper's files
 e2e serve   [--dir dist] [--prefix /some/where/] [--port N]    serves files as the tests do
@@ -116,6 +118,8 @@ async fn run() -> Result<bool> {
         Some("measure") => measure::run(options).await.map(|()| true),
         Some("weight") => weight::run(options).await,
         Some("bench") => bench::run(options).await.map(|()| true),
+        Some("features") => features::run(options).await,
+        Some("usage") => features::print_usage().map(|()| true),
         Some("soak") => soak::run(options).await.map(|()| true),
         Some("files") => data_files::run(options).await.map(|()| true),
         Some("serve") => server::run(options).await.map(|()| true),

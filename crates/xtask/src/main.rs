@@ -78,6 +78,7 @@ fn run(args: &[&str]) -> Result<()> {
         ["fmt"] => jobs::lint::format(&[]),
         ["shot" | "screens" | "measure", ..] => jobs::e2e::tool(args),
         ["bench", "files"] => jobs::bench_files::run(),
+        ["bench", "features", options @ ..] => jobs::bench::features(options),
         ["bench", options @ ..] => jobs::bench::run(options),
         ["tla"] => jobs::tla::run(""),
         ["tla", filter] => jobs::tla::run(filter),

@@ -1,4 +1,5 @@
-//! `./dev bench`: compares the checker's speed with stateright and TLC, natively and in Chromium.
+//! `./dev bench` compares the checker's speed with stateright and TLC, natively and in Chromium. `./dev bench features`
+//! times everything else.
 
 use super::{build, e2e, test};
 use crate::files;
@@ -32,4 +33,12 @@ pub fn run(options: &[&str]) -> Result<()> {
     let native = log.lines().filter_map(|line| line.trim_start().strip_prefix("native ")?.split_whitespace().nth(1));
     browser.args(["--native", &native.collect::<Vec<_>>().join(",")]);
     browser.args(["--states", states.context("the benchmark printed no number of states")?]).run()
+}
+
+pub fn features(options: &[&str]) -> Result<()> {
+    let mut harness = e2e::harness("chromium")?;
+    if !build::exists() {
+        build::run(&[])?;
+    }
+    harness.args(["features", "--program"]).arg(build::command_line()?).args(options).run()
 }

@@ -1,0 +1,115 @@
+//! Measures the JavaScript API and the page. Each measurement has a new Chromium, so that the peak of memory is its own.
+
+use super::Cost;
+use super::inputs::Inputs;
+use super::list::Visit;
+use crate::browser::{Browsers, Engine, Preferences};
+use crate::page::Page;
+use crate::server::Site;
+use anyhow::{Context, Result};
+use fantoccini::wd::TimeoutConfiguration;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::Duration;
+
+const HELPERS: &str = include_str!("helpers.js");
+const PATIENCE: Duration = Duration::from_mins(10);
+const WATCH_TASKS: &str = "window.longestTask = 0;
+    new PerformanceObserver((list) => list.getEntries().forEach((it) => (longestTask = Math.max(longestTask, it.duration))))
+        .observe({ type: 'longtask' })";
+
+struct Tab<'a> {
+    page: Page,
+    site: Site,
+    inputs: &'a Inputs,
+}
+
+pub async fn links_to_ends(dist: &Path, inputs: &Inputs) -> Result<BTreeMap<String, String>> {
+    const LINKS: &str = "const linked = (name) => [name, played(name).link(true).replace(/^.*#/, '')];
+        return Object.fromEntries(Object.keys(inputs.ends).map(linked))";
+    let tab = Tab::open(dist, inputs).await?;
+    tab.load_api().await?;
+    let links = tab.run(LINKS).await;
+    tab.page.browser.close().await;
+    Ok(serde_json::from_value(links?)?)
+}
+
+pub async fn measure_api(dist: &Path, inputs: &Inputs, call: &str) -> Result<Cost> {
+    let tab = Tab::open(dist, inputs).await?;
+    let cost = async {
+        tab.load_api().await?;
+        tab.cost_of(tab.run(call)).await
+    };
+    let cost = cost.await;
+    tab.page.browser.close().await;
+    cost
+}
+
+pub async fn measure_page(dist: &Path, inputs: &Inputs, visit: &Visit) -> Result<Cost> {
+    let tab = Tab::open(dist, inputs).await?;
+    let cost = async {
+        let open = async {
+            tab.page.goto(&tab.address(visit.address)).await?;
+            tab.run(visit.before).await
+        };
+        let cost = match visit.timed {
+            None => tab.cost_of(open).await?,
+            Some(action) => {
+                open.await?;
+                tab.run("await until(() => !paxosLoader.missing()); await idle(); longestTask = 0").await?;
+                tab.cost_of(tab.run(&format!("{action}; await idle()"))).await?
+            }
+        };
+        let longest = tab.page.script("return longestTask", vec![]).await?;
+        Ok(Cost { longest_task_milliseconds: Some(longest.as_f64().context("no task was watched")?), ..cost })
+    };
+    let cost = cost.await;
+    tab.page.browser.close().await;
+    cost
+}
+
+impl<'a> Tab<'a> {
+    async fn open(dist: &Path, inputs: &'a Inputs) -> Result<Self> {
+        let site = Site::start(dist, "/", 0, true).await?;
+        let browser = Browsers::new(Path::new("target/e2e"))?.start(Engine::Chromium, &Preferences::default()).await?;
+        browser.client.update_timeouts(TimeoutConfiguration::new(Some(PATIENCE), None, None)).await?;
+        browser.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH_TASKS })).await?;
+        let page = Page { browser };
+        // A page of the same origin keeps the tab's process, whose time would otherwise be lost.
+        page.goto(&site.put("/blank.html", "<!doctype html><html lang=en><head><title>blank</title></head>")).await?;
+        Ok(Self { page, site, inputs })
+    }
+
+    fn address(&self, address: &str) -> String {
+        match self.inputs.files.get(address) {
+            Some(host) => self.site.put(&format!("/{address}"), host),
+            None => self.site.url(&format!("index.html{}", self.inputs.filled(address))),
+        }
+    }
+
+    async fn load_api(&self) -> Result<Value> {
+        const LOAD: &str = "const { load, png } = await import('/www/paxos.js');
+            Object.assign(window, await load(), { png });
+            window.played = (name) => { const run = new Playground(inputs[name]); run.advance(inputs.ends[name]); return run };
+            window.run = played('run.paxos')";
+        self.run(LOAD).await
+    }
+
+    /// Runs the body of an async function, which sees the helpers and `inputs`.
+    async fn run(&self, body: &str) -> Result<Value> {
+        let mut inputs = json!(self.inputs.files);
+        inputs["ends"] = json!(self.inputs.last_ticks);
+        let body = self.inputs.filled(body);
+        let script = format!("{HELPERS}; const [inputs] = arguments; return (async () => {{ {body} }})()");
+        self.page.script(&script, vec![inputs]).await
+    }
+
+    async fn cost_of(&self, work: impl Future<Output = Result<Value>>) -> Result<Cost> {
+        let [before, _] = self.page.browser.processor_seconds();
+        work.await?;
+        let [after, _] = self.page.browser.processor_seconds();
+        let peak_bytes = self.page.browser.tab_bytes()?;
+        Ok(Cost { processor_seconds: after - before, peak_bytes, longest_task_milliseconds: None })
+    }
+}
