@@ -1,4 +1,4 @@
-//! Measures the JavaScript API and the page. Each measurement has a new Chromium, so that the peak of memory is its own.
+//! Measures the JavaScript API and the page. Each measurement has a new Chromium, and so its own peak of memory.
 
 use super::Cost;
 use super::inputs::Inputs;

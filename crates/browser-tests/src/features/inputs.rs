@@ -203,7 +203,7 @@ impl Inputs {
         let session = SessionId(1 << 56);
         let count = 10_000 * self.scale;
         writer.open(session, 30_000);
-        (0..count).for_each(|index| _ = writer.request(session, Request::Create(&format!("/job-{index}"), b"new")));
+        (0..count).for_each(|index| writer.request(session, Request::Create(&format!("/job-{index}"), b"new")));
         writer.snapshot(Compression::None);
         for turn in 0..count {
             writer.request(session, Request::Set(&format!("/job-{}", self.draw(("job", turn), count)), b"done"));

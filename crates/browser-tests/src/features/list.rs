@@ -66,7 +66,7 @@ pub const FEATURES: &[(&str, &[Way])] = &[
     (
         "drop a message",
         &[
-            Api("run.seek(100); run.execute('lose n1->n2'); run.seek(inputs.ends['run.paxos'])"),
+            Api("run.seek(100); run.execute('lose n1->n2 append'); run.seek(inputs.ends['run.paxos'])"),
             acting("#{run.paxos}", "await pointAtArrow()", "dropArrow()"),
         ],
     ),
@@ -117,7 +117,10 @@ pub const FEATURES: &[(&str, &[Way])] = &[
     ("save panels", &[Command("export run.paxos --as panels"), Api("run.export('panels')")]),
     (
         "save an animation",
-        &[Command("export short.paxos --as animation"), Api("played('short.paxos').export('animation')")],
+        &[
+            Command("export short.paxos --as animation --to {40}"),
+            Api("played('short.paxos').export('animation', { to: {40} })"),
+        ],
     ),
     (
         "save a GIF",
