@@ -95,7 +95,7 @@ impl Survey {
         true
     }
 
-    /// Like [`Self::advance`], but gives each of these threads all runs of one leader and seed. The results are the same.
+    /// Like [`Self::advance`], but each thread plays all runs of one leader and seed. The results are the same.
     pub fn advance_on_threads(&mut self, thread_count: usize) -> bool {
         // The runs of the first steady cluster last longer, so the others wait until it is known.
         if self.current.is_some() || self.starts.is_empty() || self.results.iter().all(Vec::is_empty) {
