@@ -14,7 +14,7 @@ const RAFT: &str = "paxos 1\nprotocol raft\nnodes 5\nshow flow\n";
 const TASK: &str = "ask \"Keep x=1 from being committed.\" moves 3\nat 400 expect c1 answered 0\n";
 const SITES: &str =
     "nodes 9\nsite a n1 n2\nsite b n3 n4\nsite c n5 n6\nsite d n7 n8\nsite e n9\nlatency 10..20\ntimeout 1000\n";
-/// Five Raft servers have about 250 events in this time.
+/// Six faults then make a run of about 1,500 events.
 const TICKS_PER_FAULT: u32 = 300;
 
 pub struct Inputs {
@@ -116,7 +116,7 @@ impl Inputs {
         (hasher.finish() % u64::from(end)) as u32
     }
 
-    /// Every other fault is a crash, and the others undo it.
+    /// Crashes and isolations take turns, and each ends before the next.
     fn faulty_run(&self) -> String {
         let fault_count = 6 * self.scale;
         let fault = |index: u32| {

@@ -1,4 +1,4 @@
-//! The few events that the index keeps in mind without their views.
+//! Commands, faults and restarts, which the index lists so that finding them needs no replay.
 
 use crate::session::{EventKind, EventView};
 use paxos_engine::node::NodeId;
