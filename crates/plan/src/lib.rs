@@ -102,7 +102,8 @@ impl Survey {
             return self.advance();
         }
         let starts = self.starts.split_off(self.starts.len().saturating_sub(thread_count));
-        let (deployment, failures) = (&self.deployment, &self.failures);
+        let deployment = &self.deployment;
+        let failures = &self.failures;
         let play = |(leader, seed): (NodeId, u64)| {
             let steady = Drill::steady(&deployment.cluster(), leader, seed);
             steady.map_or_default(|steady| Vec::from_iter(failures.iter().map(|it| steady.suffer(*it, false))))

@@ -72,7 +72,8 @@ fn a_cause_does_not_depend_on_which_outcomes_were_asked_about_before() {
     let session = played(&format!("paxos 1\nprotocol raft\nload 8 pause 120\n{faults}run to 2000"));
     let outcomes = Chains::new(session.history(), usize::MAX).outcomes();
     let search = || session.causes_so_far().expect("a run that can be played again");
-    let (forwards, backwards) = (search(), search());
+    let forwards = search();
+    let backwards = search();
     let expected = Vec::from_iter(outcomes.iter().map(|outcome| forwards.needs_of(outcome)));
     assert!(expected.iter().any(|cause| !cause.needed.is_empty()));
     assert!(outcomes.iter().rev().map(|outcome| backwards.needs_of(outcome)).eq(expected.into_iter().rev()));

@@ -183,7 +183,8 @@ fn clients_send_their_whole_load() {
 fn a_run_with_pinned_draws_replays_as_it_was_played() {
     let settings = parse("paxos 1\nprotocol raft\nnodes 5\nload 50 pause 5").expect("a scenario").settings;
     let mut timeline = Timeline::<Raft>::new(Raft::config(&settings), settings.setup(), Vec::new());
-    let (fork, end) = (Moment::after_tick(400), Moment::after_tick(1_200));
+    let fork = Moment::after_tick(400);
+    let end = Moment::after_tick(1_200);
     while timeline.advance(end) {}
     let blocks = |timeline: &Timeline<Raft>| 0..timeline.moments().len().div_ceil(KEYFRAME_EVENTS);
     let draws = blocks(&timeline).fold(DrawLog::default(), |log, block| timeline.record_draws(block, log));

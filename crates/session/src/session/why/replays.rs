@@ -269,7 +269,8 @@ impl Replays {
     fn read(&self, playing: &mut Playing, slice: &mut Slice) -> Option<Results> {
         let history = playing.branch.history();
         let events_until = |tick: u64| history.moments().partition_point(|moment| moment.tick <= tick);
-        let (last, is_whole) = (events_until(self.horizon(playing)), playing.last_tick == WHOLE);
+        let last = events_until(self.horizon(playing));
+        let is_whole = playing.last_tick == WHOLE;
         playing.notes.adopt(&self.notes, history, playing.same_events.min(events_until(self.end)).min(last));
         let mut chains = Chains { record: Record::resume(history, take(&mut playing.notes)) };
         if is_whole && playing.endings.is_none() && chains.record.read_to(events_until(self.end), slice) {
