@@ -212,7 +212,8 @@
     const usual = isUpright ? 560 : stacksRuns(app) ? 520 : Math.round(Math.min(Math.max(innerWidth * 0.49, 320), 440));
     const longest = opensColumns(app) ? 3000 : isUpright ? 1500 : 0;
     const view = Math.max(usual, flowHeight <= longest ? flowHeight + 4 : 0);
-    const words = Math.max(44, heightOf(".frame-room"), app.querySelector(".exercise") ? heightOf(".frame-text > :last-child") + 3 : 0);
+    const leastWords = innerWidth >= 560 && app.dataset.opens === "flow" ? 92 : 44;
+    const words = Math.max(leastWords, heightOf(".frame-room"), app.querySelector(".exercise") ? heightOf(".frame-text > :last-child") + 3 : 0);
     return heightOf(".frame-title") + words + view + controls;
   }
 

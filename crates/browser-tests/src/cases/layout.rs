@@ -14,6 +14,7 @@ pub const CASES: &[Case] = cases![
     a_sample_of_the_screens_is_legible,
     every_screen_is_legible_at_every_size,
     nothing_moves_under_the_pointer,
+    nothing_moves_in_a_frame,
     a_lecture_keeps_the_flow_and_its_edits,
 ];
 
@@ -229,6 +230,40 @@ async fn nothing_moves_under_the_pointer(fixture: Fixture) -> Result<()> {
         press(&page, ".tools .is-harsh").await?;
         stays("a tool's hint").await?;
     }
+    Ok(())
+}
+
+async fn nothing_moves_in_a_frame(fixture: Fixture) -> Result<()> {
+    const PLACES: &str = "return [...document.querySelectorAll('.flow, .frame-controls, .head-target')].map((it) => {
+        const { x, y, width, height } = it.getBoundingClientRect();
+        return [x, y, width, height].map(Math.round) })";
+    let links = links(&fixture, &[failover("raft", "x=1"), DUEL.to_owned()]).await?;
+    let mut defects = Vec::new();
+    for (size, link) in
+        [(360, 700), (580, 480), (860, 480)].into_iter().flat_map(|it| links.iter().map(move |link| (it, link)))
+    {
+        let page = reader(&fixture, size, "en-US", link).await?;
+        page.goto(&fixture.site.url(&format!("embed.html?show=flow#{link}"))).await?;
+        wait_for(&page, ".flow-past path").await?;
+        let before = page.script(PLACES, vec![]).await?;
+        let mut tour = Tour { page: &page, reader: format!("{size:?}"), defects: &mut defects };
+        tour.drop_an_arrow("a frame").await?;
+        wait_for(&page, ".frame-words .outcome").await?;
+        let now = page.script(PLACES, vec![]).await?;
+        ensure!(now == before, "at {size:?}, a drop has moved {before} to {now}");
+        page.click("button", "Undo").await?;
+        page.script("document.querySelector('.flow-scroll').scrollTo(0, 0)", vec![]).await?;
+        page.idle().await?;
+        let crown = "const { x, y, width, height } = [...document.querySelectorAll('.flow-sheet text')]
+            .find((it) => /wins|chosen/.test(it.textContent)).getBoundingClientRect();
+            return [x + width / 2, y + height / 2].map(Math.round)";
+        stroke(&page, "touch", &[from_value(page.script(crown, vec![]).await?)?]).await?;
+        wait_for(&page, ".dock li").await?;
+        tour.look("a frame's chain").await?;
+        let now = page.script(PLACES, vec![]).await?;
+        ensure!(now == before, "at {size:?}, a chain has moved {before} to {now}");
+    }
+    ensure!(defects.is_empty(), "{}", defects.join("\n"));
     Ok(())
 }
 

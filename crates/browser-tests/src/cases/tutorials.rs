@@ -50,7 +50,9 @@ fn element(attributes: &str, scenario: &str) -> String {
 
 /// Opens a page with one figure, and enters its frame.
 async fn inside(fixture: &Fixture, wanted: &Preferences, attributes: &str, scenario: &str) -> Result<Rc<Page>> {
-    let page = page_with(fixture, wanted, &element(attributes, scenario)).await?;
+    // Chromium's driver takes the frame's coordinates for the page's, so both start in the same corner.
+    let style = "<style>body, paxos-playground { margin: 0 }</style>";
+    let page = page_with(fixture, wanted, &(style.to_owned() + &element(attributes, scenario))).await?;
     shows(&page, 0).await?;
     frame(&page, 0).await?.enter_frame().await?;
     Ok(page)

@@ -17,7 +17,7 @@ use super::svg::Svg;
 use super::view::{board, draw_view, opening_chain, view_of};
 use crate::ExportOptions;
 use crate::departures::{departures, with_departures};
-use paxos_drawing::draw::{px, translate};
+use paxos_drawing::draw::px;
 use paxos_drawing::fixed::{HEIGHTS, UPRIGHT_HEIGHT, WIDTHS};
 use paxos_drawing::flow::{Chart, Extent, Frame, Layout, Tense, Wanted};
 use paxos_drawing::flow::{MAX_PANELS, Opening, naming_caption};
@@ -51,8 +51,6 @@ const USUAL_HEIGHTS: &[f64] = &[HEIGHTS[1], HEIGHTS[2]];
 /// The room that a figure's title and a short caption take, and that of its controls.
 const WORDS_HEIGHT: f64 = 84.0;
 const CONTROLS_HEIGHT: f64 = 56.0;
-/// The row of the switch above a flow without a wide gutter, as in `flow.css`.
-const SWITCH_HEIGHT: f64 = 30.0;
 
 /// The attributes of a figure that its poster and its stills depend on.
 #[derive(Clone, Copy, Debug)]
@@ -169,7 +167,10 @@ pub fn poster(session: &Session, options: &PosterOptions<'_>) -> Poster {
         svg.element("small", &[], Some(protocol));
     }
     svg.close("header");
-    svg.open("section", &[("class", if scenario.caption_names().next().is_some() { "captions" } else { "" })]);
+    let asks_why = !scenario.is_exercise() && run.comparison().is_none();
+    let keeps_chain_room = shown == FrameView::Diagram && asks_why && explanation.is_none();
+    let classes = [scenario.caption_names().next().map(|_| "captions"), keeps_chain_room.then_some("asks")];
+    svg.open("section", &[("class", &Vec::from_iter(classes.into_iter().flatten()).join(" "))]);
     if let Some(number) = run.caption_number_in(&view).filter(|_| opening.is_none() && goal.is_none()) {
         svg.element("mark", &[], Some(&number.to_string()));
     }
@@ -390,17 +391,14 @@ fn draw_flow(
     options: &PosterOptions<'_>,
 ) {
     let (run, chain) = (content.run, content.explanation.map(|it| &it.chain));
-    let has_switch = is_editable(run, options) && chain.is_none();
-    let has_gutter = Frame::new(width, height, chart).has_wide_gutter();
-    let top = if has_switch && !has_gutter { SWITCH_HEIGHT } else { 0.0 };
-    let frame = Frame::new(width, height - top - 1.0, chart);
+    let frame = Frame::new(width, height - 1.0, chart);
     let layout = match chain {
         Some(chain) => Layout::around_chain(chart.clone(), frame, chain),
         None => Layout::new(chart.clone(), frame),
     };
     let layout = layout.without_controls();
     let (frame, view, panel) = (&layout.frame, run.view(), pen.palette.panel);
-    let (seen, across) = frame.measure(Point::new(width, height - top));
+    let (seen, across) = frame.measure(Point::new(width, height));
     let outcome = chain.and_then(|chain| layout.number_places(chain).into_iter().flatten().next_back());
     let cursor = outcome.map_or_else(|| layout.cursor(view.position, view.moment.tick as f64), |at| frame.split(at).0);
     let is_finished = options.moment.is_empty() && chain.is_none() && !run.scenario().is_puzzle();
@@ -408,8 +406,7 @@ fn draw_flow(
     let window = layout.stretch_in(offset..offset + seen);
 
     Rect::new(0.0, 0.0, width, height).draw(pen, 0.0, panel, "");
-    let round = [("stroke-linecap", "round"), ("stroke-linejoin", "round")];
-    pen.svg.open("g", &[("transform", &translate(Point::new(0.0, top))), ("fill", "none"), round[0], round[1]]);
+    pen.svg.open("g", &[("fill", "none"), ("stroke-linecap", "round"), ("stroke-linejoin", "round")]);
     // A nested picture clips its content.
     let clipped = |pen: &mut Pen, (start, end): (f64, f64), draw: &dyn Fn(&mut Pen)| {
         let (at, from, size) =

@@ -63,13 +63,20 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
     use_authors_chain(&controller, &page, opening);
     let has_chain = page.workbench.inquiry.chain().is_some() && !is_puzzle && view != FrameView::Panels;
     let view = if has_chain { FrameView::Diagram } else { view };
+    // An author's chain stands below the flow, and the reader's next question stays there.
+    let has_opened_below = *use_memo(has_chain, |has_chain| *has_chain && page.workbench.inquiry.is_authored());
+    let has_dock_below = has_opened_below || has_chain && page.workbench.inquiry.is_authored();
+    let chain = words::ChainRow {
+        keeps_room: view == FrameView::Diagram && page.offer().asks_why && !has_dock_below,
+        steps: (has_chain && !has_dock_below).then(|| dock(&controller, &page)),
+    };
     let has_panels = use_panels(&page, view == FrameView::Why || page.workbench.inquiry.consequence().is_some());
     let has_flow = use_part(Part::Flow, matches!(view, FrameView::Diagram | FrameView::Panels));
     use_part(Part::Stage, !is_puzzle && matches!(view, FrameView::Stage | FrameView::Why));
     let why = use_panel(&regions, &page, (view == FrameView::Why && has_panels).then_some(&page.shown));
     let diagram = (view == FrameView::Diagram && has_flow && !shows_strip(&page)).then(|| flow(&regions, &page));
     let is_as_on_poster = view == first_view && matches!(view, FrameView::Stage | FrameView::Diagram);
-    let keeps_layout = embed.has_poster && is_as_on_poster && page.shown.beside.is_none() && !has_chain;
+    let keeps_layout = embed.has_poster && is_as_on_poster && page.shown.beside.is_none() && !has_dock_below;
     let (room, fixed) = poster::use_poster_layout(keeps_layout, view == FrameView::Diagram);
     let choose = {
         let (controller, chosen) = (controller.clone(), chosen.setter());
@@ -93,7 +100,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 } else if view == FrameView::Panels {
                     if has_flow { {panels::panels(&controller, &page, choose.reform(|()| FrameView::Diagram))} }
                 } else {
-                    {words::words(&regions, &page, to_panels)}
+                    {words::words(&regions, &page, chain, to_panels)}
                     <div ref={room} class={classes!("frame-view", view_class(view))}>
                         <ContextProvider<Option<FixedLayout>> context={fixed}>
                             {picture(&regions, &page, view)}{diagram}
@@ -107,7 +114,7 @@ pub fn Frame(&FrameProps { embed }: &FrameProps) -> Html {
                 }
             </main>
             <Announcer shown={regions.debounced.clone()} playing={page.playing} notice={page.notice.clone()} lang={page.lang} />
-            if has_chain {
+            if has_dock_below {
                 {dock(&controller, &page)}
             }
             if !is_puzzle {

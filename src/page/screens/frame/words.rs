@@ -1,4 +1,4 @@
-//! A frame's second row: the caption, the question or the task.
+//! A frame's second row: the caption, the question, the task or the reader's chain.
 
 use crate::page::effects::RunController;
 use crate::page::screens::caption::caption_with;
@@ -14,20 +14,32 @@ use paxos_i18n::shell::{ShellLabels, bilingual};
 use paxos_session::part;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
-pub fn words(regions: &Regions, page: &PageState, to_panels: Option<Callback<MouseEvent>>) -> Html {
+pub struct ChainRow {
+    /// Whether the row always has the room of a chain, so that opening one moves nothing.
+    pub keeps_room: bool,
+    pub steps: Option<Html>,
+}
+
+pub fn words(regions: &Regions, page: &PageState, chain: ChainRow, to_panels: Option<Callback<MouseEvent>>) -> Html {
     // The longest text lies invisibly behind the current one, so that the stage keeps its size for the whole run.
     let longest = regions.controller.read(|session| longest_text(session.scenario(), page.lang));
     let headline = inquiry(&regions.controller, page);
     let number = regions.controller.read(|session| page.shown.caption_number(session)).filter(|_| headline.is_none());
     let text = || headline.clone().unwrap_or_else(|| text(regions, page));
+    let class = classes!(
+        "frame-words",
+        page.shown.facts.captioned.then_some("has-captions"),
+        chain.keeps_room.then_some("has-chain-room")
+    );
     html! {
-        <div class={classes!("frame-words", page.shown.facts.captioned.then_some("has-captions"))}>
+        <div {class}>
             if let Some(number) = number {
                 <span class="caption-number">{number}</span>
             }
             <p class="frame-room" aria-hidden="true">{longest.as_deref().map(authored_without_terms)}</p>
-            <div class="frame-text" tabindex="0">{regions.caption_and_exercise(page, text, None)}</div>
             {way_back(&regions.controller, page).or_else(|| way_to_panels(to_panels?, page))}
+            <div class="frame-text" tabindex="0">{regions.caption_and_exercise(page, text, None)}</div>
+            {chain.steps}
         </div>
     }
 }
