@@ -4,6 +4,8 @@ use super::Cost;
 use super::inputs::Inputs;
 use super::list::Visit;
 use crate::browser::{Browsers, Engine, Preferences};
+use crate::data_files::drop_from_disk;
+use crate::measure::{save_profile, start_profile};
 use crate::page::Page;
 use crate::server::Site;
 use anyhow::{Context, Result};
@@ -19,24 +21,31 @@ const WATCH_TASKS: &str = "window.longestTask = 0;
     new PerformanceObserver((list) => list.getEntries().forEach((it) => (longestTask = Math.max(longestTask, it.duration))))
         .observe({ type: 'longtask' })";
 
+#[derive(Clone, Copy)]
+pub struct Build<'a> {
+    pub dist: &'a Path,
+    pub profile: Option<&'a Path>,
+}
+
 struct Tab<'a> {
+    build: Build<'a>,
     page: Page,
     site: Site,
     inputs: &'a Inputs,
 }
 
-pub async fn links_to_ends(dist: &Path, inputs: &Inputs) -> Result<BTreeMap<String, String>> {
+pub async fn links_to_ends(build: Build<'_>, inputs: &Inputs) -> Result<BTreeMap<String, String>> {
     const LINKS: &str = "const linked = (name) => [name, played(name).link(true).replace(/^.*#/, '')];
         return Object.fromEntries(Object.keys(inputs.ends).map(linked))";
-    let tab = Tab::open(dist, inputs).await?;
+    let tab = Tab::open(build, inputs).await?;
     tab.load_api().await?;
     let links = tab.run(LINKS).await;
     tab.page.browser.close().await;
     Ok(serde_json::from_value(links?)?)
 }
 
-pub async fn measure_api(dist: &Path, inputs: &Inputs, call: &str) -> Result<Cost> {
-    let tab = Tab::open(dist, inputs).await?;
+pub async fn measure_api(build: Build<'_>, inputs: &Inputs, call: &str) -> Result<Cost> {
+    let tab = Tab::open(build, inputs).await?;
     let cost = async {
         tab.load_api().await?;
         tab.cost_of(tab.run(call)).await
@@ -46,8 +55,8 @@ pub async fn measure_api(dist: &Path, inputs: &Inputs, call: &str) -> Result<Cos
     cost
 }
 
-pub async fn measure_page(dist: &Path, inputs: &Inputs, visit: &Visit) -> Result<Cost> {
-    let tab = Tab::open(dist, inputs).await?;
+pub async fn measure_page(build: Build<'_>, inputs: &Inputs, visit: &Visit) -> Result<Cost> {
+    let tab = Tab::open(build, inputs).await?;
     let cost = async {
         let open = async {
             tab.page.goto(&tab.address(visit.address)).await?;
@@ -61,8 +70,23 @@ pub async fn measure_page(dist: &Path, inputs: &Inputs, visit: &Visit) -> Result
                 tab.cost_of(tab.run(&format!("{action}; await idle()"))).await?
             }
         };
-        let longest = tab.page.script("return longestTask", vec![]).await?;
-        Ok(Cost { longest_task_milliseconds: Some(longest.as_f64().context("no task was watched")?), ..cost })
+        tab.with_longest_task(cost).await
+    };
+    let cost = cost.await;
+    tab.page.browser.close().await;
+    cost
+}
+
+pub async fn measure_viewer(build: Build<'_>, inputs: &Inputs, folder: &str) -> Result<Cost> {
+    let tab = Tab::open(build, inputs).await?;
+    let cost = async {
+        tab.page.goto(&tab.site.url("data.html")).await?;
+        tab.run("await until(() => document.body.textContent.includes('Open a folder')); longestTask = 0").await?;
+        let read = async {
+            drop_from_disk(&tab.page, &inputs.folder.join(folder)).await?;
+            tab.run("await element('.files-tree li')").await
+        };
+        tab.with_longest_task(tab.cost_of(read).await?).await
     };
     let cost = cost.await;
     tab.page.browser.close().await;
@@ -70,15 +94,15 @@ pub async fn measure_page(dist: &Path, inputs: &Inputs, visit: &Visit) -> Result
 }
 
 impl<'a> Tab<'a> {
-    async fn open(dist: &Path, inputs: &'a Inputs) -> Result<Self> {
-        let site = Site::start(dist, "/", 0, true).await?;
+    async fn open(build: Build<'a>, inputs: &'a Inputs) -> Result<Self> {
+        let site = Site::start(build.dist, "/", 0, true).await?;
         let browser = Browsers::new(Path::new("target/e2e"))?.start(Engine::Chromium, &Preferences::default()).await?;
         browser.client.update_timeouts(TimeoutConfiguration::new(Some(PATIENCE), None, None)).await?;
         browser.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH_TASKS })).await?;
         let page = Page { browser };
         // A page of the same origin keeps the tab's process, whose time would otherwise be lost.
         page.goto(&site.put("/blank.html", "<!doctype html><html lang=en><head><title>blank</title></head>")).await?;
-        Ok(Self { page, site, inputs })
+        Ok(Self { build, page, site, inputs })
     }
 
     fn address(&self, address: &str) -> String {
@@ -105,10 +129,17 @@ impl<'a> Tab<'a> {
         self.page.script(&script, vec![inputs]).await
     }
 
+    async fn with_longest_task(&self, cost: Cost) -> Result<Cost> {
+        let longest = self.page.script("return longestTask", vec![]).await?;
+        Ok(Cost { longest_task_milliseconds: Some(longest.as_f64().context("no task was watched")?), ..cost })
+    }
+
     async fn cost_of(&self, work: impl Future<Output = Result<Value>>) -> Result<Cost> {
+        start_profile(&self.page, self.build.profile).await?;
         let [before, _] = self.page.browser.processor_seconds();
         work.await?;
         let [after, _] = self.page.browser.processor_seconds();
+        save_profile(&self.page, self.build.profile).await?;
         let peak_bytes = self.page.browser.tab_bytes()?;
         Ok(Cost { processor_seconds: after - before, peak_bytes, longest_task_milliseconds: None })
     }

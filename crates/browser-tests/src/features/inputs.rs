@@ -1,5 +1,6 @@
 //! Generates the benchmark's inputs from a seed.
 
+use crate::scripts;
 use anyhow::{Context, Result, ensure};
 use paxos_zookeeper_files::writer::{Compression, Release, Request, Writer};
 use paxos_zookeeper_files::{SessionId, Time};
@@ -57,6 +58,8 @@ impl Inputs {
         inputs.add_run("raft-sites.paxos", format!("paxos 1\nprotocol raft\nseed {seed}\n{SITES}"))?;
         inputs.add("zookeeper-sites.paxos", format!("paxos 1\nprotocol zookeeper\nseed {seed}\n{SITES}"))?;
         inputs.add("search.paxos", "paxos 1\nprotocol raft\nmanual\npropose c1 \"x=1\"\n".to_owned())?;
+        inputs.add_run("duel.paxos", inputs.duel())?;
+        inputs.add_run("script.paxos", scripts::read("tests/scripts/paxos-half-quorum.paxos")?)?;
         inputs.add("state.txt", inputs.state())?;
         inputs.add("class.csv", inputs.class_list()?)?;
         inputs.add("tutorial.md", inputs.tutorial())?;
@@ -137,6 +140,12 @@ impl Inputs {
     fn rival_disks(&self) -> String {
         let disks: String = (1..=9).map(|server| format!("n{server}: {server}x{}\n", 100 * self.scale)).collect();
         format!("paxos 1\nprotocol raft\nshow flow\nseed {}\n{disks}fire n9 election\nrun 2000\n", self.seed)
+    }
+
+    /// A crash multiplies the states of a search by about ten.
+    fn duel(&self) -> String {
+        let crashes = u32::from(self.scale > 1);
+        format!("paxos 1\nallow ballots 1 crashes {crashes}\npropose n1 \"red\"\npropose n2 \"blue\"\nrun 1\n")
     }
 
     fn state(&self) -> String {

@@ -3,12 +3,14 @@
 //! `{N}` stands for N times the scale, and `{FILE}` for the link to the end of that input. Scripts can call the
 //! functions of `helpers.js`. For the API, `run` is `run.paxos` at its end, and `played` does the same for any input.
 
-use Way::{Api, Command, Page};
+use Way::{Api, Command, Page, Viewer};
 
 pub enum Way {
     Command(&'static str),
     Api(&'static str),
     Page(Visit),
+    /// Drops this folder on the viewer of ZooKeeper's files.
+    Viewer(&'static str),
 }
 
 pub struct Visit {
@@ -24,7 +26,7 @@ impl Way {
         match self {
             Command(_) => "command line",
             Api(_) => "API",
-            Page(_) => "page",
+            Page(_) | Viewer(_) => "page",
         }
     }
 }
@@ -174,7 +176,29 @@ pub const FEATURES: &[(&str, &[Way])] = &[
             opening("figures.html", "await until(() => window.isReady); await idle()"),
         ],
     ),
-    ("read ZooKeeper's files", &[Command("data zookeeper")]),
+    ("read ZooKeeper's files", &[Command("data zookeeper"), Viewer("zookeeper")]),
     ("random runs", &[Command("chaos writes.paxos --seeds {100}")]),
-    ("search", &[Command("check search.paxos --max-states {20000}")]),
+    (
+        "search",
+        &[
+            Command("check search.paxos --max-states {20000}"),
+            acting(
+                "#{duel.paxos}",
+                "await press('Check'); await press('No, it can')",
+                "await press('Start the check'); await until(() => document.body.textContent.includes('You guessed'))",
+            ),
+        ],
+    ),
+    ("search the specification", &[Command("spec paxos --acceptors 5 --values 2 --ballots 2 --max-states {50000}")]),
+    (
+        "test a script",
+        &[
+            Command("test script.paxos"),
+            acting(
+                "#{script.paxos}",
+                "await press('Code')",
+                "await click('#test-code'); await element('.test-card.is-bad')",
+            ),
+        ],
+    ),
 ];

@@ -9,6 +9,7 @@ pub use command_line::print_usage;
 
 use crate::options::Options;
 use anyhow::{Context, Result};
+use browser::Build;
 use inputs::Inputs;
 use list::{FEATURES, Way};
 use std::path::PathBuf;
@@ -18,7 +19,8 @@ e2e features --program FILE [options]   times each feature on the command line, 
 
   --program FILE       the command line
   --seed N             the seed of the inputs (1)
-  --only TEXT,…        only the rows whose feature or interface contains a TEXT
+  --only TEXT,…        only the rows whose FEATURE: INTERFACE contains a TEXT
+  --profile FILE       saves a CPU profile of the last use in a browser (build with WASM_NAMES=1 for function names)
   --dir DIR            the folder that is served (dist)
 ";
 
@@ -42,11 +44,13 @@ pub async fn run(mut options: Options) -> Result<bool> {
     let dist = PathBuf::from(options.value("--dir")?.unwrap_or_else(|| "dist".into()));
     let seed = options.parsed("--seed", 1)?;
     let only = options.value("--only")?.unwrap_or_default();
+    let profile = options.value("--profile")?.map(PathBuf::from);
     options.done()?;
+    let build = Build { dist: &dist, profile: profile.as_deref() };
     let mut sizes = Vec::new();
     for scale in SCALES {
         let mut inputs = Inputs::write(&program, seed, scale)?;
-        inputs.links = browser::links_to_ends(&dist, &inputs).await?;
+        inputs.links = browser::links_to_ends(build, &inputs).await?;
         sizes.push(inputs);
     }
     println!("Seed {seed}. The runs have {} and {} events.\n", sizes[0].event_count, sizes[1].event_count);
@@ -54,15 +58,17 @@ pub async fn run(mut options: Options) -> Result<bool> {
     println!("| --- | --- | --- | --- | --- | --- | --- |");
     let mut has_failed = false;
     for (name, way) in FEATURES.iter().flat_map(|(name, ways)| ways.iter().map(move |way| (name, way))) {
-        if !only.split(',').any(|text| name.contains(text) || way.interface().contains(text)) {
+        let row = format!("{name}: {}", way.interface());
+        if !only.split(',').any(|text| row.contains(text)) {
             continue;
         }
         let mut costs = Vec::new();
         for inputs in &sizes {
             let cost = match way {
                 Way::Command(line) => command_line::measure(inputs, line),
-                Way::Api(call) => browser::measure_api(&dist, inputs, call).await,
-                Way::Page(visit) => browser::measure_page(&dist, inputs, visit).await,
+                Way::Api(call) => browser::measure_api(build, inputs, call).await,
+                Way::Page(visit) => browser::measure_page(build, inputs, visit).await,
+                Way::Viewer(folder) => browser::measure_viewer(build, inputs, folder).await,
             };
             costs.push(cost);
         }
