@@ -9,6 +9,7 @@ use std::ops::RangeInclusive;
 /// The value of `show` that opens the flow on the chain of an outcome.
 const CHAIN: &str = "chain";
 const SPEEDS: RangeInclusive<f64> = 0.05..=20.0;
+const MAX_DECIMALS: usize = 12;
 
 /// What a figure shows between its words and its controls.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -105,5 +106,26 @@ pub fn value_warning(name: &str, text: &str) -> Option<String> {
 
 /// Reads a speed such as `0.5` or `2x`.
 pub fn speed(text: &str) -> Option<f64> {
-    text.trim_end_matches(['x', '×']).trim_start_matches('+').parse().ok().filter(|speed| SPEEDS.contains(speed))
+    // The standard library's parser of floats would add 11 KB to every download.
+    let number = text.trim_end_matches(['x', '×']).trim_start_matches('+');
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let fraction = fraction.get(..MAX_DECIMALS).unwrap_or(fraction);
+    let digits: u64 = [whole, fraction].concat().parse().ok()?;
+    Some(digits as f64 / 10_u64.pow(fraction.len() as u32) as f64).filter(|speed| SPEEDS.contains(speed))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::speed;
+
+    #[test]
+    fn a_speed_is_a_decimal_number_within_its_limits() {
+        for (text, expected) in [("2", 2.0), ("0.05", 0.05), (".5x", 0.5), ("+1.25×", 1.25), ("20.", 20.0)] {
+            assert_eq!(speed(text), Some(expected), "{text}");
+        }
+        assert!(speed("0.3333333333333333333333").is_some_and(|speed| (speed - 1.0 / 3.0).abs() < 1e-9));
+        for text in ["", ".", "0", "0.04", "21", "-1", "1.2.3", "fast", "NaN", "inf", "1.五五五五五"] {
+            assert_eq!(speed(text), None, "{text}");
+        }
+    }
 }

@@ -199,7 +199,8 @@ pub fn is_wide() -> bool {
 /// Returns the size of an element's type, in pixels.
 pub fn font_size(element: &Element) -> Option<f64> {
     let style = web_sys::window()?.get_computed_style(element).ok()??;
-    style.get_property_value("font-size").ok()?.strip_suffix("px")?.parse().ok()
+    // The standard library's parser of floats would add 11 KB to every download.
+    Some(js_sys::parse_float(&style.get_property_value("font-size").ok()?)).filter(|size| size.is_finite())
 }
 
 pub fn window_room() -> Room {
