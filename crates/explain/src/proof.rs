@@ -12,6 +12,7 @@ use paxos_i18n::sessions::broken_text;
 use paxos_i18n::terms::term_violation_text;
 use paxos_i18n::why::{EventWords, WhyWords};
 use paxos_i18n::words::log::{LogPropertyWords, ReplyWords};
+use paxos_session::part;
 
 /// Describes a violation by naming the votes or transactions that prove it.
 pub fn breach_text(lang: Lang, breach: &Violation) -> String {
@@ -80,7 +81,7 @@ pub fn breach_text(lang: Lang, breach: &Violation) -> String {
             format!("{lead}{}{cast}", lang.pick(" ", ""))
         }
         Violation::Term(violation) => term_violation_text(lang, violation),
-        Violation::Code(violation) => code_violation_text(lang, violation),
+        Violation::Code(violation) => part::protocol::script(|| code_violation_text(lang, violation)),
         Violation::Promise(broken) => broken_text(lang, broken),
         Violation::Skipped(_) | Violation::Stale { .. } | Violation::TwoStates { .. } => log_breach(lang, breach),
     }

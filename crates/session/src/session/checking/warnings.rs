@@ -3,8 +3,8 @@
 use crate::scenario::Scenario;
 use crate::session::Session;
 use crate::session::history::viewable::Viewable;
+use crate::with_running;
 use paxos_engine::node::ContractError;
-use paxos_protocols::with_protocol;
 use std::ops::Range;
 
 /// Reading an event may replay it, and a slip seldom needs more to show.
@@ -28,7 +28,7 @@ impl Session {
         let (settings, history) = (&self.scenario().settings, self.history());
         let events = events.start..events.end.min(history.event_count()).min(MAX_READ_EVENTS);
         let mut found = Vec::<ContractError>::new();
-        for warning in with_protocol!(settings.protocol, P => P::code_warnings(settings, history, events)) {
+        for warning in with_running!(settings.protocol, P => P::code_warnings(settings, history, events)) {
             if !found.iter().any(|it| (it.rule, it.line) == (warning.rule, warning.line)) {
                 found.push(warning);
             }
