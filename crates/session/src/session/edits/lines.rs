@@ -3,11 +3,11 @@
 use super::Edit;
 use super::trial::Baseline;
 use crate::scenario::{MAX_TICK, ScriptLine, Statement, format_item};
+use crate::session::RunHistory;
 use crate::session::branches::BranchTree;
 use crate::session::branches::branch::{Branch, BranchLine};
 use crate::session::branches::undo::retime_after_removal;
 use crate::session::history::commands::RunCommand;
-use crate::session::{EventKind, RunHistory};
 use paxos_engine::node::NodeId;
 use paxos_engine::sim::{
     AwaitedMessage, Command, CommandError, MAX_SPAN_TICKS, MessageName, Moment, Pacing, RunLength,
@@ -112,7 +112,7 @@ impl Baseline {
         let release_of = |name: MessageName| after.iter().find(|it| *it.command == Command::Release(name));
         let mut stranded = Vec::new();
         let mut followers = Vec::new();
-        for line in after.iter().filter(|it| has_failed(edited.history(), it)) {
+        for line in after.iter().filter(|it| edited.history().is_impossible(it.event)) {
             let Some(old) = worked(line.command) else { continue };
             let message = awaited(history, old.message?, 0)?;
             match *line.command {
@@ -158,10 +158,6 @@ impl Baseline {
         }
         lines
     }
-}
-
-fn has_failed(history: RunHistory<'_>, command: &RunCommand<'_>) -> bool {
-    history.event(command.event).is_some_and(|event| matches!(event.what, EventKind::Impossible(..)))
 }
 
 /// Names a message for a command that comes after `position` events.

@@ -163,6 +163,11 @@ impl<'a> RunHistory<'a> {
         self.event_index.impossible.iter().map(move |(index, event)| (command_index(*index), event))
     }
 
+    /// Whether this event is a failed command. Unlike reading the event, this never takes a replay.
+    pub fn is_impossible(self, event: usize) -> bool {
+        self.event_index.impossible.binary_search_by_key(&event, |(index, _)| *index).is_ok()
+    }
+
     /// Returns the moment at which `vote` was chosen in `slot`.
     pub fn chosen_at(self, slot: Slot, vote: &Vote) -> Option<Moment> {
         self.moments().get(self.chosen(slot, vote)?.position).copied()

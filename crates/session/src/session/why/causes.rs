@@ -7,7 +7,7 @@ use super::record::operation;
 use super::replays::{Replays, Variation, is_of_write};
 use crate::session::edits::Baseline;
 use crate::session::history::commands::RunCommand;
-use crate::session::{EventKind, Session, Slice};
+use crate::session::{Session, Slice};
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::{Command, MessageName};
 use std::cell::RefCell;
@@ -94,8 +94,7 @@ impl Causes {
         let has_acted = |it: &RunCommand<'_>| {
             let waits = it.command.awaited().is_some();
             let message = it.message.and_then(|id| history.message(id));
-            let has_failed = history.event(it.event).is_some_and(|it| matches!(it.what, EventKind::Impossible(..)));
-            !has_failed && message.map_or(!waits, |trace| trace.sent_by <= outcome.event)
+            !history.is_impossible(it.event) && message.map_or(!waits, |trace| trace.sent_by <= outcome.event)
         };
         let is_suspect = |it: &&RunCommand<'_>| {
             let changes_voters = matches!(it.command, Command::Propose { value, .. } if member_of(value).is_some());
