@@ -302,7 +302,7 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
     /// Returns the state after `position` events. `moment` must precede the next event, and determines which marks and
     /// `run` entries have been reached.
     pub fn state_at(&self, position: usize, moment: Moment) -> Simulation<P> {
-        self.state_at_with(position, moment, |_, _| {})
+        self.state_after(position, moment, None::<fn(&Event<P>, &Simulation<P>)>)
     }
 
     /// Like [`Timeline::state_at`], but passes each replayed event to the callback, starting with the block that
@@ -312,6 +312,15 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
         position: usize,
         moment: Moment,
         each: impl FnMut(&Event<P>, &Simulation<P>),
+    ) -> Simulation<P> {
+        self.state_after(position, moment, Some(each))
+    }
+
+    fn state_after(
+        &self,
+        position: usize,
+        moment: Moment,
+        each: Option<impl FnMut(&Event<P>, &Simulation<P>)>,
     ) -> Simulation<P> {
         let position = position.min(self.moments.len());
         let here = self.reached.iter().filter(|reached| reached.events_before == position);
@@ -329,7 +338,9 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
         state
     }
 
-    fn replay(&self, position: usize, mut each: impl FnMut(&Event<P>, &Simulation<P>)) -> Simulation<P> {
+    fn replay(&self, position: usize, mut watcher: Option<impl FnMut(&Event<P>, &Simulation<P>)>) -> Simulation<P> {
+        let block = block_before(position);
+        let mut resumed = None;
         if let Some(step) = &*self.step.borrow() {
             if step.place == position {
                 return step.before.clone();
@@ -337,11 +348,17 @@ impl<P: Runnable<Request = Value>> Timeline<P> {
             if step.place + 1 == position {
                 return step.after.clone();
             }
+            // Readers mostly move forwards, so the last step is closer than the keyframe.
+            if watcher.is_none() && (block * KEYFRAME_EVENTS..position).contains(&step.place) {
+                resumed = Some((step.place + 1, step.after.clone()));
+            }
         }
-        let block = block_before(position);
-        let mut state = self.start_of(block).expect("what has happened has a keyframe before it");
+        let (start, mut state) = resumed.unwrap_or_else(|| {
+            (block * KEYFRAME_EVENTS, self.start_of(block).expect("what has happened has a keyframe before it"))
+        });
+        let mut each = |event: &Event<P>, after: &Simulation<P>| watcher.iter_mut().for_each(|it| it(event, after));
         let Some(index) = position.checked_sub(1) else { return state };
-        self.replay_events(&mut state, index - block * KEYFRAME_EVENTS, &mut each);
+        self.replay_events(&mut state, index - start, &mut each);
         let before = state.clone();
         let mut last = None;
         self.replay_events(&mut state, 1, |event, after| {
