@@ -21,7 +21,10 @@
 
   // These parts load beside the core, which then asks for those of the run.
   function loadScreen() {
-    return loadOrStop(embedded ? ["core"] : ["core", "page", ...(location.hash.startsWith("#course") ? ["course"] : /^(#play|$)/.test(location.hash) ? ["gallery", "stage", "flow"] : location.hash.startsWith("#p1.") ? [] : ["gallery"])]);
+    const isLink = location.hash.startsWith("#p1.");
+    // Nearly every link opens in the flow, and the others load it next. The app reports a failure if it matters.
+    if (isLink && !embedded) Promise.resolve(loadQuietly("flow")).catch(() => {});
+    return loadOrStop(embedded ? ["core"] : ["core", "page", ...(location.hash.startsWith("#course") ? ["course"] : /^(#play|$)/.test(location.hash) ? ["gallery", "stage", "flow"] : isLink ? [] : ["gallery"])]);
   }
 
   function loadOrStop(names) {
