@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 /// The value of `show` that opens the flow on the chain of an outcome.
 const CHAIN: &str = "chain";
 const SPEEDS: RangeInclusive<f64> = 0.05..=20.0;
-const MAX_DECIMALS: usize = 12;
+const SPEED_DECIMALS: usize = 12;
 
 /// What a figure shows between its words and its controls.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -109,7 +109,7 @@ pub fn speed(text: &str) -> Option<f64> {
     // The standard library's parser of floats would add 11 KB to every download.
     let number = text.trim_end_matches(['x', '×']).trim_start_matches('+');
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-    let fraction = fraction.get(..MAX_DECIMALS).unwrap_or(fraction);
+    let fraction = fraction.get(..SPEED_DECIMALS).unwrap_or(fraction);
     let digits: u64 = [whole, fraction].concat().parse().ok()?;
     Some(digits as f64 / 10_u64.pow(fraction.len() as u32) as f64).filter(|speed| SPEEDS.contains(speed))
 }
