@@ -25,8 +25,8 @@
   const inBox = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (box.querySelector(selector));
   const bar = /** @type {HTMLProgressElement} */ (inBox("#paxos-progress"));
 
-  /** The GIF's encoder never counts as missing, so that only `loadGif` fetches it. */
-  const missing = new Set(Object.keys(PARTS).filter((name) => name !== "gif"));
+  /** Only `loadGif` fetches the GIF's encoder, and a file that two parts share comes as their base. */
+  const missing = new Set(Object.keys(PARTS).filter((name) => name !== "gif" && NAMES.includes(name)));
   /** A misspelt part must not count as loaded. @param {string} name */
   function isMissing(name) {
     if (!NAMES.includes(name)) throw new Error(`no part is called ${name}`);
@@ -179,7 +179,7 @@
   async function load(names) {
     const wanted = names.filter(isMissing);
     isDismissed = false;
-    wanted.forEach((name) => counted.add(name));
+    wanted.flatMap((name) => [name, ...PARTS[name].bases.filter((base) => !NAMES.includes(base))]).forEach((name) => counted.add(name));
     // The editor's pane reports a failure of its script by itself.
     const editor = wanted.includes("editor") && module("editor.js").catch(() => {});
     const done = Promise.all([insist(wanted), editor]);

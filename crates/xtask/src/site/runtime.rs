@@ -1,7 +1,6 @@
 //! Builds `crates/script-runtime/` as a WebAssembly file of its own. Only a run with `protocol script` loads it.
 
 use super::compile::wasm_opt;
-use super::stamp::FEATURES;
 use crate::files;
 use crate::install::rust::{Toolchain, WASM_TARGET};
 use crate::install::tools;
@@ -13,6 +12,10 @@ use std::path::Path;
 
 /// The file, relative to the site.
 pub const FILE: &str = "runtime.wasm";
+
+/// The WebAssembly features that rustc uses. wasm-opt needs them as flags, because the file does not list them.
+const FEATURES: [&str; 6] =
+    ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
 pub fn build(toolchain: &Toolchain, site: &Path) -> Result<()> {
     step("the script runtime", || compile_and_optimize(toolchain, site))

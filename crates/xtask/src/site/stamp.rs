@@ -1,22 +1,18 @@
 //! The last step of a build: splits the WebAssembly, bundles scripts and styles, and adds the build's id to URLs.
 
-use super::compile::{keeps_names, linker_output, wasm_opt};
+use super::compile::{keeps_names, linker_output};
 use super::plan::Plan;
 use super::texts::Texts;
 use super::{editor, header, offline, pack, pages, runtime, translation, www};
 use crate::files;
 use crate::install::rust::Toolchain;
 use crate::part::Part;
-use crate::process::{Run, in_parallel};
+use crate::process::in_parallel;
 use crate::progress::step;
 use crate::split::{self, PartFile};
 use anyhow::{Context, Result};
 use serde_json::json;
 use std::path::{Path, PathBuf};
-
-/// The WebAssembly features that rustc uses. wasm-opt needs them as flags, because the split files do not list them.
-pub const FEATURES: [&str; 6] =
-    ["bulk-memory", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext"];
 
 /// The files in `www/` that a first visit waits for, besides the style sheets of the parts.
 const MINIFIED: &str =
@@ -56,7 +52,7 @@ pub fn trunk_hook() -> Result<()> {
 
 /// A release build also gets its plain pages.
 pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
-    let parts = if release { split_and_optimize(plan, folder)? } else { vec![PartFile::whole()] };
+    let parts = if release { split_and_order(plan, folder)? } else { vec![PartFile::whole()] };
     let ending =
         if release { step("packing the WebAssembly", || pack::all(folder).map(|()| pack::ENDING))? } else { "" };
     list_parts(folder, parts, ending)?;
@@ -77,23 +73,18 @@ pub fn finish(plan: &Plan, folder: &Path, release: bool) -> Result<()> {
     offline::complete_worker(folder, &id, release)
 }
 
-/// Splits the page's WebAssembly and optimizes the files for size.
-fn split_and_optimize(plan: &Plan, folder: &Path) -> Result<Vec<PartFile>> {
-    let parts = step("splitting the page", || split::split(folder, &linker_output(plan.program("app")?, true)))?;
-    let part_files = || parts.iter().map(|part| folder.join(&part.file));
-    let optimize = |file: PathBuf| {
-        let mut command = wasm_opt(&file)?;
-        command.arg("-Oz").args(FEATURES.map(|feature| format!("--enable-{feature}")));
-        command.args(keeps_names().then_some("-g")).run()
-    };
-    step("wasm-opt on the page's parts", || in_parallel(part_files(), optimize))?;
+/// Splits the page's WebAssembly. wasm-opt would shorten the files, but they pack no smaller afterwards.
+fn split_and_order(plan: &Plan, folder: &Path) -> Result<Vec<PartFile>> {
+    let linked = linker_output(plan.program("app")?, true);
+    let parts = step("splitting the page", || split::split(folder, &linked, keeps_names()))?;
     // A name section has to stay in the order of its functions.
     if !keeps_names() {
         let reorder = |file: PathBuf| Ok(files::write(&file, split::order::by_similarity(&files::read(&file)?)?)?);
-        // wasm-opt has removed the names of the other programs too, unless it has skipped them.
-        let others = plan.programs.iter().filter(|program| program.optimize != "0");
+        let others = plan.programs.iter().filter(|program| program.name != "app");
         let others = others.map(|program| folder.join(format!("{}_bg.wasm", program.name)));
-        step("ordering the functions", || in_parallel(others.chain(part_files()), reorder))?;
+        step("ordering the functions", || {
+            in_parallel(others.chain(parts.iter().map(|part| folder.join(&part.file))), reorder)
+        })?;
     }
     Ok(parts)
 }

@@ -10,7 +10,11 @@ use wasmparser::ExternalKind;
 /// The slots of each part's gates.
 type Gates = BTreeMap<Part, Vec<Item>>;
 
-/// What the core or one part contains.
+/// Pairs of parts that have much in common, and the name of the file for that.
+const SHARED: [(&str, [Part; 2]); 2] =
+    [("chart", [Part::Flow, Part::Panels]), ("broadcast", [Part::Zab, Part::ZooKeeper])];
+
+/// What the core, one part or a pair's shared file contains.
 pub struct Piece {
     pub name: &'static str,
     pub bases: Vec<&'static str>,
@@ -65,14 +69,20 @@ impl Graph<'_> {
     /// Returns the core and the parts. Each comes after its bases.
     pub fn divide(self, gates: &Gates) -> Vec<Piece> {
         let mut pieces = vec![Piece { name: CORE, bases: Vec::new(), items: self.core(gates) }];
-        for (part, slots) in gates {
-            let mut bases = vec![CORE];
-            bases.extend(part.bases().iter().map(|base| base.name()));
-            let mut items = self.reach(slots);
+        let mut add = |name, bases: Vec<_>, mut items: BTreeMap<_, _>| {
             for base in pieces.iter().filter(|piece| bases.contains(&piece.name)) {
                 items.retain(|item, _| !base.items.contains_key(item));
             }
-            pieces.push(Piece { name: part.name(), bases, items });
+            pieces.push(Piece { name, bases, items });
+        };
+        for (name, pair) in SHARED {
+            add(name, vec![CORE], self.common(gates, &pair));
+        }
+        for (part, slots) in gates {
+            let is_needed = |one: &Part| one == part || part.bases().contains(one);
+            let shared = SHARED.iter().filter(|(_, pair)| pair.iter().any(is_needed)).map(|(name, _)| *name);
+            let bases = [CORE].into_iter().chain(shared).chain(part.bases().iter().map(|base| base.name()));
+            add(part.name(), bases.collect(), self.reach(slots));
         }
         pieces
     }
@@ -81,9 +91,13 @@ impl Graph<'_> {
         let exports = self.module.exports.iter().filter(|export| export.kind == ExternalKind::Func);
         let functions = exports.map(|export| export.index).chain(0..self.module.own().start).map(Item::Function);
         let roots: Vec<_> = functions.chain(self.linked.roots.iter().copied()).collect();
-        let protocols = Part::PROTOCOLS.iter().filter_map(|part| gates.get(part)).map(|slots| self.reach(slots));
-        let common = protocols.reduce(|all, one| all.into_iter().filter(|(item, _)| one.contains_key(item)).collect());
-        common.into_iter().flatten().chain(self.reach(&roots)).collect()
+        self.common(gates, Part::PROTOCOLS).into_iter().chain(self.reach(&roots)).collect()
+    }
+
+    /// Returns what all of these parts need.
+    fn common(self, gates: &Gates, parts: &[Part]) -> BTreeMap<Item, Option<u32>> {
+        let each = parts.iter().filter_map(|part| gates.get(part)).map(|slots| self.reach(slots));
+        each.reduce(|all, one| all.into_iter().filter(|(item, _)| one.contains_key(item)).collect()).unwrap_or_default()
     }
 
     fn reach(self, roots: &[Item]) -> BTreeMap<Item, Option<u32>> {
@@ -144,8 +158,8 @@ mod tests {
     use super::*;
 
     /// Function `i` calls the listed functions. The first is the entry point.
-    const PROGRAM: [(&str, &[u32]); 9] = [
-        ("main", &[1, 2, 3, 4]),
+    const PROGRAM: [(&str, &[u32]); 12] = [
+        ("main", &[1, 2, 3, 4, 9, 10]),
         ("paxos_session::part::protocol::raft::<main::{closure#0}>", &[5, 6]),
         ("paxos_session::part::protocol::zab.12", &[5]),
         ("paxos_session::part::page", &[6, 7]),
@@ -154,10 +168,13 @@ mod tests {
         ("log", &[]),
         ("diagram", &[]),
         ("header::<paxos_session::part::tools>", &[]),
+        ("paxos_session::part::flow", &[11]),
+        ("paxos_session::part::panels", &[11]),
+        ("arrows", &[]),
     ];
 
     #[test]
-    fn each_function_goes_where_the_three_rules_say() {
+    fn each_function_goes_where_the_rules_say() {
         let function = |(name, calls): (&str, &[u32])| Function {
             name: name.to_owned(),
             calls: calls.iter().copied().collect(),
@@ -174,5 +191,6 @@ mod tests {
             holders.map(|part| part.name).collect::<Vec<_>>().join(" ")
         };
         assert_eq!([0, 1, 5, 6, 7, 8].map(holders), ["core", "core", "core", "raft page", "page", "editor"]);
+        assert_eq!(holders(11), "chart");
     }
 }

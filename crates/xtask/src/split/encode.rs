@@ -3,7 +3,7 @@
 use super::CORE;
 use super::divide::{Graph, Piece};
 use super::linked::Item;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use wasm_encoder::reencode::{Error, Reencode};
@@ -34,8 +34,8 @@ pub struct Encoder<'a> {
     parts: &'a [Piece],
     /// The functions that each part imports.
     imports: BTreeMap<&'a str, BTreeSet<u32>>,
-    /// The memory's name differs between builds, so that the files of two builds cannot link.
-    memory: String,
+    /// Some names contain it, so that the files of two builds cannot link.
+    build: u32,
 }
 
 impl<'a> Encoder<'a> {
@@ -46,10 +46,28 @@ impl<'a> Encoder<'a> {
             missing.filter_map(|item| if let Item::Function(index) = item { Some(index) } else { None }).collect()
         };
         let imports = parts.iter().map(|part| (part.name, imports_of(part))).collect();
-        Self { graph, parts, imports, memory: format!("memory of {build:08x}") }
+        Self { graph, parts, imports, build }
     }
 
-    pub fn encode(&self, part: &Piece) -> Result<Vec<u8>> {
+    fn memory(&self) -> String {
+        format!("memory of {:08x}", self.build)
+    }
+
+    /// wasm-bindgen's names contain hashes, which would take 7 KB in the core and its glue.
+    fn short_import(&self, index: usize) -> String {
+        format!("_{:08x}_{index}", self.build)
+    }
+
+    /// Renames the core's imports in wasm-bindgen's JavaScript.
+    pub fn with_short_imports(&self, glue: &str) -> Result<String> {
+        self.graph.module.imports.iter().enumerate().try_fold(glue.to_owned(), |glue, (index, import)| {
+            let key = format!(" {}:", import.name);
+            ensure!(glue.matches(&key).count() == 1, "the glue does not define {} exactly once", import.name);
+            Ok(glue.replace(&key, &format!(" {}:", self.short_import(index))))
+        })
+    }
+
+    pub fn encode(&self, part: &Piece, keeps_names: bool) -> Result<Vec<u8>> {
         let module = self.graph.module;
         let mut renumber = Renumber(self.imports[part.name].iter().copied().chain(part.functions()).zip(0..).collect());
         let mut types = TypeSection::new();
@@ -68,21 +86,23 @@ impl<'a> Encoder<'a> {
             self.define_state(&mut file, &mut exports, &mut renumber)?;
         }
         file.section(&exports).section(&self.elements(part, &renumber)).section(&code).section(&self.data(part));
-        let mut name_section = NameSection::new();
-        name_section.functions(&names);
-        file.section(&name_section);
+        if keeps_names {
+            let mut name_section = NameSection::new();
+            name_section.functions(&names);
+            file.section(&name_section);
+        }
         Ok(file.finish())
     }
 
     fn imports(&self, part: &Piece, renumber: &mut Renumber) -> Result<ImportSection> {
         let (module, mut section) = (self.graph.module, ImportSection::new());
         if part.name == CORE {
-            for import in &module.imports {
-                section.import(import.module, import.name, renumber.entity_type(import.ty)?);
+            for (index, import) in module.imports.iter().enumerate() {
+                section.import(import.module, &self.short_import(index), renumber.entity_type(import.ty)?);
             }
             return Ok(section);
         }
-        section.import(PROGRAM, &self.memory, renumber.memory_type(module.memory.context("there is no memory")?)?);
+        section.import(PROGRAM, &self.memory(), renumber.memory_type(module.memory.context("there is no memory")?)?);
         for (index, table) in module.tables.iter().enumerate() {
             section.import(PROGRAM, &format!("table {index}"), renumber.table_type(*table)?);
         }
@@ -109,7 +129,7 @@ impl<'a> Encoder<'a> {
             exports.export(&format!("table {index}"), ExportKind::Table, index);
         }
         memories.memory(renumber.memory_type(module.memory.context("there is no memory")?)?);
-        exports.export(&self.memory, ExportKind::Memory, 0);
+        exports.export(&self.memory(), ExportKind::Memory, 0);
         for (index, global) in (0..).zip(&module.globals) {
             renumber.parse_global(&mut globals, global.clone())?;
             exports.export(&format!("global {index}"), ExportKind::Global, index);

@@ -1,11 +1,12 @@
 //! Splits the page's WebAssembly into a core and parts that load later.
 //!
 //! The source marks each entrance to a part with a gate, such as `part::editor(|| …)`; see the session's `part.rs`.
-//! Three rules decide where a function or a static goes:
+//! Four rules decide where a function or a static goes:
 //!
 //! 1. The core has everything that the program can reach without passing a gate.
 //! 2. The core also has what all protocols need, because every run needs one.
-//! 3. A part has everything that its gates can reach, except for what the core and the part's bases have.
+//! 3. A few pairs of parts have a shared file for what both need. It is a base of both.
+//! 4. A part has everything that its gates can reach, except for what the core and the part's bases have.
 //!
 //! Two parts may therefore each carry a copy of a function or a constant. Only a gate can ever call missing code.
 //!
@@ -46,12 +47,14 @@ impl PartFile {
     }
 
     fn of(piece: &divide::Piece) -> Self {
-        let Some(part) = Part::named(piece.name) else { return Self::core() };
+        if piece.name == CORE {
+            return Self::core();
+        }
         Self {
             name: piece.name,
             file: format!("part-{}.wasm", piece.name),
             bases: piece.bases.clone(),
-            style_sheets: Vec::from_iter(part.style_sheet()),
+            style_sheets: Vec::from_iter(Part::named(piece.name).and_then(Part::style_sheet)),
         }
     }
 }
@@ -62,7 +65,7 @@ pub fn style_sheets() -> impl Iterator<Item = &'static str> {
 }
 
 /// Splits wasm-bindgen's output in `folder`. `linker_output` is wasm-bindgen's input, linked with `--emit-relocs`.
-pub fn split(folder: &Path, linker_output: &Path) -> Result<Vec<PartFile>> {
+pub fn split(folder: &Path, linker_output: &Path, keeps_names: bool) -> Result<Vec<PartFile>> {
     let bytes = files::read(folder.join(PartFile::core().file))?;
     let mut module = Module::read(&bytes).context("cannot split the page")?;
     let linked = Linked::read(&files::read(linker_output)?).with_context(|| linker_output.display().to_string())?;
@@ -71,9 +74,10 @@ pub fn split(folder: &Path, linker_output: &Path) -> Result<Vec<PartFile>> {
     let parts = graph.divide(&gates);
     files::write(files::target().join("split-report.txt"), graph.report(&parts))?;
     let encoder = encode::Encoder::new(graph, &parts, files::fingerprint(&bytes));
+    files::edit(&folder.join("app.js"), |glue| encoder.with_short_imports(glue))?;
     let write = |part: &divide::Piece| {
         let listed = PartFile::of(part);
-        let bytes = encoder.encode(part)?;
+        let bytes = encoder.encode(part, keeps_names)?;
         wasmparser::Validator::new().validate_all(&bytes).with_context(|| format!("{} is invalid", listed.file))?;
         Ok(files::write(folder.join(&listed.file), bytes).map(|()| listed)?)
     };
