@@ -12,7 +12,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 const USAGE: &str = "\
-e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 Mbit/s and 150 ms
+e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 Mbit/s and 150 ms.
+                       The phone has 20 Mbit/s, 40 ms and a fourfold slower processor
 
   --bytes              only checks the bytes against their limits
   --only WORD          only measures the rows whose name contains WORD
@@ -21,8 +22,16 @@ e2e weight [options]   the bytes and seconds of a first visit, with gzip at 1.6 
   --dir DIR            the folder that is served (dist)
 ";
 
-const BYTES_PER_SECOND: u32 = 200_000;
-const LATENCY_MILLISECONDS: u32 = 150;
+/// The line and the processor of a visitor.
+#[derive(Clone, Copy)]
+struct Device {
+    bytes_per_second: u32,
+    latency_milliseconds: u32,
+    slowdown: u32,
+}
+
+const SLOW_LINE: Device = Device { bytes_per_second: 200_000, latency_milliseconds: 150, slowdown: 1 };
+const PHONE: Device = Device { bytes_per_second: 2_500_000, latency_milliseconds: 40, slowdown: 4 };
 const PAIRS_OF_VISITS: usize = 5;
 
 /// The link of `protocol raft`, `nodes 5`, `clients 1` and `load 3 pause 20`.
@@ -43,12 +52,12 @@ const WAYS: [(&str, &str, &str, &str, u64); 9] = [
     ("the article's first picture", "articles/zookeeper.html", "", POSTER, 40),
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
     ("the front page answers its first tap", "index.html", "", ANSWERED, 40),
-    ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 740),
-    ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 980),
-    ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 1_000),
-    ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 915),
-    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_635),
-    ("all that is stored for offline use", "manual/", "", STORED, 5_700),
+    ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 720),
+    ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 960),
+    ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 970),
+    ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 900),
+    ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_620),
+    ("all that is stored for offline use", "manual/", "", STORED, 5_500),
 ];
 
 /// `e2e weight`. Returns whether every way is within its limit.
@@ -64,7 +73,7 @@ pub async fn run(mut options: Options) -> Result<bool> {
     options.done()?;
     ensure!(folder.join("index.html").is_file(), "there is no build in {}: ./dev build first", folder.display());
     let table = Table { browsers: Browsers::new(Path::new("target/e2e"))?, has_seconds, lists_files };
-    println!("| | KB | limit | seconds | seconds on a fast line |\n| --- | --- | --- | --- | --- |");
+    println!("| | KB | limit | seconds | on a phone | on a fast line |\n| --- | --- | --- | --- | --- | --- |");
     let site = serve(&folder).await?;
     let mut is_within_limits = true;
     for (name, file, fragment, script, limit) in WAYS.into_iter().filter(|(name, ..)| name.contains(&only)) {
@@ -135,12 +144,11 @@ impl Table {
     /// Returns whether the bytes are within the limit.
     async fn print_row(&self, name: &str, url: &str, script: &str, limit: Option<u64>) -> Result<bool> {
         // The server compresses the files during this visit, so only a second one can be timed.
-        let files = self.visit(url, script, false).await?.files;
-        let mut seconds = [String::new(), String::new()];
-        for (text, is_throttled) in
-            seconds.iter_mut().zip([true, false]).filter(|_| self.has_seconds && script != STORED)
-        {
-            *text = format!("{:.2}", self.visit(url, script, is_throttled).await?.seconds);
+        let files = self.visit(url, script, None).await?.files;
+        let mut seconds: [String; 3] = Default::default();
+        let devices = [Some(SLOW_LINE), Some(PHONE), None];
+        for (text, device) in seconds.iter_mut().zip(devices).filter(|_| self.has_seconds && script != STORED) {
+            *text = format!("{:.2}", self.visit(url, script, device).await?.seconds);
         }
         let seconds = seconds.join(" | ");
         let kilobytes = files.values().sum::<u64>().div_ceil(1_000);
@@ -173,11 +181,12 @@ impl Table {
     }
 
     /// Opens `url` in a new browser.
-    async fn visit(&self, url: &str, script: &str, is_throttled: bool) -> Result<Visit> {
+    async fn visit(&self, url: &str, script: &str, device: Option<Device>) -> Result<Visit> {
         let page = Page { browser: self.browsers.start(Engine::Chromium, &Preferences::default()).await? };
-        if is_throttled {
-            let network = json!({ "offline": false, "latency": LATENCY_MILLISECONDS,
-                "downloadThroughput": BYTES_PER_SECOND, "uploadThroughput": BYTES_PER_SECOND });
+        if let Some(Device { bytes_per_second, latency_milliseconds, slowdown }) = device {
+            let network = json!({ "offline": false, "latency": latency_milliseconds,
+                "downloadThroughput": bytes_per_second, "uploadThroughput": bytes_per_second });
+            page.browser.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown })).await?;
             page.browser.devtools("Network.enable", json!({})).await?;
             page.browser.devtools("Network.emulateNetworkConditions", network).await?;
         }
