@@ -184,7 +184,7 @@ pub const FEATURES: &[(&str, &[Way])] = &[
             Command("check search.paxos --max-states {20000}"),
             acting(
                 "#{duel.paxos}",
-                "await press('Check'); await press('No, it can')",
+                "await click(':is(.tools-button, .tools-in-row)'); await press('Check'); await press('No, it can')",
                 "await press('Start the check'); await until(() => document.body.textContent.includes('You guessed'))",
             ),
         ],
