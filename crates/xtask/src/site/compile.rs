@@ -12,10 +12,6 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// npm's wasm-opt is WebAssembly itself. Below this size of its input, Node.js would lose more time in optimizing it
-/// than it gains.
-const SHORT_JOB_BYTES: u64 = 1_000_000;
-
 /// The page's dependencies turn on features of crates that the library's lower crates use too. Another program has to
 /// select them as well, or cargo would compile those lower crates again. The program does not link them.
 const PAGE_DEPENDENCIES: [&str; 4] = ["--package", packages::READER, "--features", "yew/csr,web-sys/Window"];
@@ -71,12 +67,7 @@ pub fn linker_output(program: &Program, release: bool) -> PathBuf {
 
 /// Returns a wasm-opt command that rewrites `file` in place.
 pub fn wasm_opt(file: &Path) -> Result<Command> {
-    let program = tools::wasm_opt()?;
-    let mut command = Command::new(&program);
-    if program.ends_with("node_modules/binaryen/bin/wasm-opt") && file.metadata()?.len() < SHORT_JOB_BYTES {
-        command = tools::node()?;
-        command.args(["--no-wasm-tier-up", "--no-wasm-dynamic-tiering"]).arg(program);
-    }
+    let mut command = Command::new(tools::wasm_opt()?);
     command.arg(file).arg("-o").arg(file);
     Ok(command)
 }
