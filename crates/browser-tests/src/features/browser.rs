@@ -37,27 +37,23 @@ struct Tab<'a> {
 pub async fn links_to_ends(build: Build<'_>, inputs: &Inputs) -> Result<BTreeMap<String, String>> {
     const LINKS: &str = "const linked = (name) => [name, played(name).link(true).replace(/^.*#/, '')];
         return Object.fromEntries(Object.keys(inputs.ends).map(linked))";
-    let tab = Tab::open(build, inputs).await?;
-    tab.load_api().await?;
-    let links = tab.run(LINKS).await;
-    tab.page.browser.close().await;
-    Ok(serde_json::from_value(links?)?)
+    in_new_tab(build, inputs, async |tab| {
+        tab.load_api().await?;
+        Ok(serde_json::from_value(tab.run(LINKS).await?)?)
+    })
+    .await
 }
 
 pub async fn measure_api(build: Build<'_>, inputs: &Inputs, call: &str) -> Result<Cost> {
-    let tab = Tab::open(build, inputs).await?;
-    let cost = async {
+    in_new_tab(build, inputs, async |tab| {
         tab.load_api().await?;
         tab.cost_of(tab.run(call)).await
-    };
-    let cost = cost.await;
-    tab.page.browser.close().await;
-    cost
+    })
+    .await
 }
 
 pub async fn measure_page(build: Build<'_>, inputs: &Inputs, visit: &Visit) -> Result<Cost> {
-    let tab = Tab::open(build, inputs).await?;
-    let cost = async {
+    in_new_tab(build, inputs, async |tab| {
         let open = async {
             tab.page.goto(&tab.address(visit.address)).await?;
             tab.run(visit.before).await
@@ -71,15 +67,12 @@ pub async fn measure_page(build: Build<'_>, inputs: &Inputs, visit: &Visit) -> R
             }
         };
         tab.with_longest_task(cost).await
-    };
-    let cost = cost.await;
-    tab.page.browser.close().await;
-    cost
+    })
+    .await
 }
 
 pub async fn measure_viewer(build: Build<'_>, inputs: &Inputs, folder: &str) -> Result<Cost> {
-    let tab = Tab::open(build, inputs).await?;
-    let cost = async {
+    in_new_tab(build, inputs, async |tab| {
         tab.page.goto(&tab.site.url("data.html")).await?;
         tab.run("await until(() => document.body.textContent.includes('Open a folder')); longestTask = 0").await?;
         let read = async {
@@ -87,10 +80,16 @@ pub async fn measure_viewer(build: Build<'_>, inputs: &Inputs, folder: &str) -> 
             tab.run("await element('.files-tree li')").await
         };
         tab.with_longest_task(tab.cost_of(read).await?).await
-    };
-    let cost = cost.await;
+    })
+    .await
+}
+
+/// Closes the browser after a failure too.
+async fn in_new_tab<T>(build: Build<'_>, inputs: &Inputs, work: impl AsyncFnOnce(&Tab<'_>) -> Result<T>) -> Result<T> {
+    let tab = Tab::open(build, inputs).await?;
+    let result = work(&tab).await;
     tab.page.browser.close().await;
-    cost
+    result
 }
 
 impl<'a> Tab<'a> {
