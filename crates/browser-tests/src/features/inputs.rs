@@ -142,7 +142,7 @@ impl Inputs {
         format!("paxos 1\nprotocol raft\nshow flow\nseed {}\n{disks}fire n9 election\nrun 2000\n", self.seed)
     }
 
-    /// A crash multiplies the states of a search by about ten.
+    /// A search has no size to multiply, so the larger one allows a crash.
     fn duel(&self) -> String {
         let crashes = u32::from(self.scale > 1);
         format!("paxos 1\nallow ballots 1 crashes {crashes}\npropose n1 \"red\"\npropose n2 \"blue\"\nrun 1\n")
