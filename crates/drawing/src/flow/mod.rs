@@ -42,6 +42,7 @@ pub use placed::layout::Layout;
 pub use placed::targets::Target;
 pub use shown::arrows::{Arrow, Fate, Ink, Weight};
 pub use shown::captions::naming_caption;
-pub use shown::chart::{Chart, Pin};
+pub use shown::chart::Chart;
+pub use shown::pins::Pin;
 pub use shown::round::RoundId;
 pub use shown::wanted::{Breadth, Extent, MAX_CHARTED_EVENTS, Opening, Saved, TrailLabel, Wanted};

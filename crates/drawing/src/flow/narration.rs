@@ -3,8 +3,9 @@
 //! It reads the chart's account, and so tells every round of a log, whichever are open.
 
 use super::shown::arrows::{Arrow, Fate, Weight};
-use super::shown::chart::{Chart, OutcomeKind, Pin};
+use super::shown::chart::{Chart, OutcomeKind};
 use super::shown::label::{Label, Piece};
+use super::shown::pins::Pin;
 use super::shown::ribbons::{Inset, InsetKind, Span};
 use crate::entry::{DrawnEntry, EntryState};
 use crate::logs::NodeLogs;

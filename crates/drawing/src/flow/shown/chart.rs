@@ -9,6 +9,7 @@ use super::log::{LogMarks, Telling};
 use super::marks::Marks;
 use super::notes::Notes;
 use super::partitions::{Partition, partitions};
+use super::pins::Pin;
 use super::ribbons::Ribbons;
 use super::wanted::Saved;
 use super::wanted::{Extent, TrailLabel, Wanted};
@@ -21,12 +22,11 @@ use paxos_i18n::Lang;
 use paxos_i18n::phrases::Phrase;
 use paxos_i18n::plain::Wording;
 use paxos_protocols::with_protocol;
-use paxos_session::history::commands::RunCommand;
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::history::writes::Writes;
 use paxos_session::scenario::Term;
 use paxos_session::why::Chain;
-use paxos_session::{EntryView, EventKind, EventView, RunHistory, TransactionView, View};
+use paxos_session::{EntryView, EventView, RunHistory, TransactionView, View};
 use paxos_session::{Session, part};
 use std::ops::Range;
 use std::rc::Rc;
@@ -35,33 +35,6 @@ use std::rc::Rc;
 const MAX_TRAIL_STRETCHES: usize = 12;
 const MAX_SPARSE_ARROWS: usize = 8;
 const MAX_UNCROWDED_LANES: usize = 9;
-
-/// A command of the scenario or the user.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Pin {
-    /// The index of its line in the branch.
-    pub line: usize,
-    pub command: Command,
-    /// Whether it failed, was refused, or waits for a message that is never sent.
-    pub is_idle: bool,
-    /// Whether it belongs to a puzzle, and cannot be changed.
-    pub is_given: bool,
-    pub(crate) step: usize,
-    pub(crate) lane: Option<usize>,
-    pub(crate) label: Label,
-    /// Whether it is one end of a crash, which is a grip on the ribbon.
-    pub(crate) is_grip: bool,
-    pub(crate) is_rewiring: bool,
-    /// Whether it is a request to a log, which is a box on its client's ribbon.
-    pub is_call: bool,
-}
-
-impl Pin {
-    /// A grip or a call stands on its ribbon instead, and a cut may share the label of another.
-    pub(crate) fn has_label(&self) -> bool {
-        !self.is_grip && !self.is_call && self.label != Label::default()
-    }
-}
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum OutcomeKind {
@@ -526,55 +499,6 @@ impl Chart {
         (has_asked && !is_of_session).then_some(drawn)
     }
 
-    /// A command that acts on a message shows in that message's arrow instead.
-    fn pin(&self, it: &RunCommand<'_>, events: &[Rc<EventView>], wanted: &Wanted) -> Option<Pin> {
-        let step = self.step_of(it.event)?;
-        let event = &events[step - 1];
-        let named = || Label::of(Piece::Command(Rc::new(it.command.clone())));
-        let mut pin = Pin {
-            line: it.line,
-            command: it.command.clone(),
-            is_idle: matches!(event.what, EventKind::Impossible(..)) || is_refused_request(event),
-            is_given: self.is_given(it.line),
-            step,
-            lane: match event.node {
-                Some(node) => Some(self.find_lane(node)?),
-                None => None,
-            },
-            label: Label::default(),
-            is_grip: matches!(event.what, EventKind::Crashed | EventKind::Restarted),
-            is_rewiring: matches!(event.what, EventKind::Rewired { .. } | EventKind::Broken(..)),
-            is_call: false,
-        };
-        pin.is_call = matches!(event.what, EventKind::Proposed(_)) && self.protocol.keeps_log() && !pin.is_idle;
-        pin.label = match it.command {
-            // The ribbon says what the server wants.
-            Command::Propose { .. } if self.has_plain_ribbons && pin.is_given => return None,
-            Command::Propose { node, value, .. } => {
-                let verb = match node.is_client() {
-                    _ if is_refused_request(event) => Phrase::Refused.with("node", *node),
-                    true => Phrase::Send.into(),
-                    false => Phrase::Propose.into(),
-                };
-                Label::new(verb, DrawnValue::of_request(*node, value, &self.colors))
-            }
-            command if command.awaited().is_some() => {
-                // While the rest is hidden, the message may still come.
-                (it.message.is_none() && !wanted.extent.hides_rest && !pin.is_given).then_some(())?;
-                pin.is_idle = true;
-                pin.step = self.last_step();
-                named()
-            }
-            Command::Alter(_) => named(),
-            _ if pin.is_idle && self.protocol.keeps_log() => Label::new(named().lead, Phrase::NoEffect),
-            _ if pin.is_idle => named(),
-            Command::Fire { .. } | Command::Notice { .. } => return None,
-            command if command.names_message() => return None,
-            _ => named(),
-        };
-        Some(pin)
-    }
-
     fn mark_key_steps(&mut self) {
         let drawn = self.arrows.iter().filter(|arrow| arrow.has_ink());
         let steps = (drawn.flat_map(|arrow| [Some(arrow.sent), arrow.arrival_step()]).flatten())
@@ -588,8 +512,4 @@ impl Chart {
 
 fn takes_part(history: RunHistory<'_>, node: NodeId) -> bool {
     history.messages().any(|message| message.name.from == node)
-}
-
-pub(crate) fn is_refused_request(event: &EventView) -> bool {
-    event.reasons.iter().any(|reason| reason.refuses_request())
 }

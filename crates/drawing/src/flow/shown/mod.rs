@@ -13,6 +13,7 @@ pub(super) mod log;
 pub mod marks;
 pub(super) mod notes;
 pub(super) mod partitions;
+pub(super) mod pins;
 pub(super) mod ribbons;
 pub(super) mod round;
 pub(super) mod wanted;

@@ -1,9 +1,9 @@
 //! Follows each server's state through the events. Words give the latest change, colour the vote, and ink the leader.
 
 use super::chart::Chart;
-use super::chart::is_refused_request;
 use super::label::{Fill, Label, Piece};
 use super::marks::{self, Look, Marks, Standing, standing};
+use super::pins::is_refused_request;
 use super::round::RoundId;
 use super::znodes::Znode;
 use crate::entry::{DrawnEntry, EntryState};

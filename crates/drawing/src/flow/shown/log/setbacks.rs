@@ -2,9 +2,10 @@
 
 use super::facts::Facts;
 use crate::flow::shown::arrows::{Arrow, Fate};
-use crate::flow::shown::chart::{Chart, OutcomeKind, OutcomeMark, Pin};
+use crate::flow::shown::chart::{Chart, OutcomeKind, OutcomeMark};
 use crate::flow::shown::label::{Fill, Label, Piece};
 use crate::flow::shown::marks::Look;
+use crate::flow::shown::pins::Pin;
 use crate::hues::DrawnValue;
 use paxos_engine::node::{NodeId, Value};
 use paxos_engine::sim::Command;
