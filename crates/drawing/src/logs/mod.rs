@@ -58,16 +58,18 @@ impl NodeLogs {
         })
     }
 
-    /// Whether a server has the entry with this id and value on its disk.
-    pub(super) fn has(&self, protocol: ProtocolName, server: NodeId, id: &str, value: &Value) -> bool {
+    /// Returns the servers that have the entry with this id and value on their disks, some of them more than once.
+    pub(super) fn holders(&self, protocol: ProtocolName, id: &str, value: &Value) -> Vec<NodeId> {
         let (colors, command) = (ValueColors::default(), EntryView::from_value(value));
         let is_it = |cell: &CellView| match cell {
             CellView::Vote { entry, .. } => {
-                DrawnEntry::of_cell(protocol, cell, &colors).id == id && command.as_ref().is_none_or(|it| it == entry)
+                command.as_ref().is_none_or(|it| it == entry) && DrawnEntry::of_cell(protocol, cell, &colors).id == id
             }
             _ => false,
         };
-        self.log.iter().flat_map(|log| &log.slots).any(|slot| slot.servers.get(server.index()).is_some_and(is_it))
+        let slots = self.log.iter().flat_map(|log| &log.slots);
+        let cells = slots.flat_map(|slot| NodeId::all(slot.servers.len() as u8).zip(&slot.servers));
+        cells.filter(|(_, cell)| is_it(cell)).map(|(server, _)| server).collect()
     }
 
     pub fn of_view(view: &View) -> Self {

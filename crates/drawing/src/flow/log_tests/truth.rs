@@ -6,7 +6,7 @@ use crate::flow::placed::layout::ItemKind;
 use crate::flow::placed::tags::TagKind;
 use crate::flow::shown::chart::OutcomeKind;
 use crate::flow::shown::marks::Look;
-use crate::flow::shown::ribbons::stored_entries;
+use crate::flow::shown::stored::stored_entries;
 use crate::flow::tests::{assert_tidy, chart, layout};
 use crate::flow::{Breadth, Chart, Fate, Ink, Layout, Opening, Target};
 use paxos_engine::node::Kind;
@@ -43,7 +43,7 @@ fn an_entry_stands_at_its_event_and_nothing_covers_it() {
             };
             let stored =
                 items[lane].iter().filter(|it| it.entry.as_ref().is_some_and(|it| it.state != EntryState::Struck));
-            let ids: Vec<String> = stored_entries(chart, &event).into_iter().map(|it| it.drawn.id).collect();
+            let ids: Vec<String> = stored_entries(chart, &event).into_iter().map(|it| it.name).collect();
             let is_repeat = chart.account.ribbons.lanes[lane]
                 .insets
                 .iter()

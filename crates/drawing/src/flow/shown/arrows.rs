@@ -3,8 +3,8 @@
 use super::chart::Chart;
 use super::label::{Fill, Label, Piece};
 use super::marks::{ignores_message, objection, turns_client_away};
-use super::ribbons::{StoredEntry, stored_entries};
 use super::round::RoundId;
+use super::stored::{StoredEntry, stored_entries};
 use super::wanted::{Breadth, Wanted};
 use crate::entry::{DrawnEntry, EntryState};
 use crate::hues::DrawnValue;
@@ -176,8 +176,8 @@ pub(crate) fn arrows(
     let edits: Vec<_> = commands.iter().filter(|it| it.message.is_some()).collect();
     let mut entries: BTreeMap<Slot, Vec<Stored>> = BTreeMap::new();
     for (index, event) in (chart.events.start..).zip(events) {
-        for StoredEntry { id, drawn, .. } in stored_entries(chart, event) {
-            entries.entry(id.number).or_default().push(Stored { event: index, node: event.node, entry: drawn });
+        for entry in stored_entries(chart, event) {
+            entries.entry(entry.id.number).or_default().push(Stored { event: index, node: event.node, entry });
         }
     }
     let maker = ArrowMaker { chart, history, events, edits: &edits, wanted, entries };
@@ -209,7 +209,7 @@ struct ArrowMaker<'a> {
 struct Stored {
     event: usize,
     node: Option<NodeId>,
-    entry: DrawnEntry,
+    entry: StoredEntry,
 }
 
 impl ArrowMaker<'_> {
@@ -366,8 +366,8 @@ impl ArrowMaker<'_> {
                 let TermFields::Entries { after, .. } = content.term_fields()? else { return None };
                 let slot = after.length;
                 let is_senders = |it: &&Stored| it.node == Some(trace.name.from) && it.event <= trace.sent_by;
-                let entry = &self.stored_in(slot).rfind(is_senders)?.entry;
-                (slot, entry.command.is_empty().then_some(entry.id.clone())?)
+                let entry = self.stored_in(slot).rfind(is_senders)?.entry.drawn(self.chart);
+                (slot, entry.command.is_empty().then_some(entry.id)?)
             }
             Kind::Notification => {
                 let vote = content
@@ -381,7 +381,8 @@ impl ArrowMaker<'_> {
             _ => return None,
         };
         let mut chip = DrawnEntry::bare(EntryState::Stored, &id);
-        let stored = self.stored_in(slot).find(|it| it.entry.id == id).and_then(|it| it.entry.value.clone());
+        let stored =
+            self.stored_in(slot).find(|it| it.entry.name == id).and_then(|it| it.entry.drawn(self.chart).value);
         chip.value = stored.or_else(|| DrawnValue::of_message(content, &self.chart.colors));
         Some(chip)
     }

@@ -226,6 +226,12 @@ impl Chart {
         chart
     }
 
+    pub(crate) fn overwrites_at(&self, step: usize) -> &[Overwrite] {
+        let position = self.events.start + step;
+        let later = &self.overwrites[self.overwrites.partition_point(|overwrite| overwrite.position < position)..];
+        &later[..later.partition_point(|overwrite| overwrite.position == position)]
+    }
+
     fn collect(&mut self, history: RunHistory<'_>, before: &NodeLogs, events: &[Rc<EventView>], wanted: &Wanted) {
         let commands = history.commands();
         for (index, event) in (self.events.start..).zip(events).filter(|_| self.protocol.keeps_log()) {

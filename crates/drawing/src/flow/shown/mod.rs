@@ -16,5 +16,6 @@ pub(super) mod partitions;
 pub(super) mod pins;
 pub(super) mod ribbons;
 pub(super) mod round;
+pub(super) mod stored;
 pub(super) mod wanted;
 pub(super) mod znodes;

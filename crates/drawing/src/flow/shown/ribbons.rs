@@ -4,19 +4,19 @@ use super::chart::Chart;
 use super::label::{Fill, Label, Piece};
 use super::marks::{self, Look, Marks, Standing, standing};
 use super::pins::is_refused_request;
-use super::round::RoundId;
+use super::stored::stored_entries;
 use super::znodes::Znode;
-use crate::entry::{DrawnEntry, EntryState};
+use crate::entry::DrawnEntry;
 use crate::hues::DrawnValue;
 use crate::stage::head::{Head, Stance};
 use crate::stage::protocol::Faces;
-use paxos_engine::node::{Data, Kind, NodeId, Value, Vote};
+use paxos_engine::node::{Data, Kind, NodeId, Value};
 use paxos_i18n::phrases::{Form, Phrase};
 use paxos_protocols::log::StoreRequest;
 use paxos_session::history::value_colors::ValueColors;
 use paxos_session::history::writes::CallEnd;
 use paxos_session::scenario::Term;
-use paxos_session::{EventKind, EventView, NodeView, RunHistory, WrittenView, with_running};
+use paxos_session::{EventKind, EventView, NodeView, RunHistory, with_running};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -346,61 +346,20 @@ fn span_of(chart: &Chart, step: usize, Standing { look, mut label, value }: Stan
     Span { tint: value.or_else(|| before?.tint.clone()), ..Span::new(step, look, label) }
 }
 
-pub(crate) struct StoredEntry {
-    /// A counter within an epoch stands in for the slot.
-    pub id: RoundId,
-    pub drawn: DrawnEntry,
-    pub value: Value,
-}
-
-/// Returns the entries that an event writes to a disk, in order.
-pub(crate) fn stored_entries(chart: &Chart, event: &EventView) -> Vec<StoredEntry> {
-    let stored = |id: RoundId, name: &dyn std::fmt::Display, value: &Value| {
-        let entry = DrawnEntry::new(EntryState::Stored, name, DrawnValue::new(value, &chart.colors));
-        let rivals = Vec::from_iter(chart.colors.neighbours(&entry.command));
-        StoredEntry { id, drawn: entry.apart_from(&rivals).in_term(id.term, &chart.colors), value: value.clone() }
-    };
-    let mut all = Vec::new();
-    for write in event.written.iter().filter(|_| chart.protocol.keeps_log()) {
-        match write {
-            WrittenView::Voted(slot, Vote { ballot, value }) => all.push(stored(
-                RoundId::of_write(ballot.round, Some(ballot.node), slot.unwrap_or(0)),
-                &chart.wording.lang.name(ballot),
-                value,
-            )),
-            WrittenView::Logged(zxid, operation) => {
-                let command = with_running!(chart.protocol, P => P::logged_command(event, operation));
-                let id = RoundId::of_write(zxid.epoch, None, zxid.counter.into());
-                all.push(stored(id, zxid, command.as_ref().unwrap_or(operation)));
-            }
-            WrittenView::Entries(first, entries) => {
-                for (slot, (term, value)) in (*first..).zip(entries) {
-                    all.push(stored(RoundId::of_write(*term, None, slot), term, value));
-                }
-            }
-            _ => {}
-        }
-    }
-    all
-}
-
 fn cells(chart: &Chart, step: usize, event: &EventView) -> Vec<Inset> {
-    first_cells(step, stored_entries(chart, event).into_iter().map(|stored| stored.drawn).collect())
+    first_cells(step, stored_entries(chart, event).iter().map(|stored| stored.drawn(chart)))
 }
 
 fn struck_cells(chart: &Chart, step: usize, event: &EventView) -> Vec<Inset> {
-    let position = chart.events.start + step;
-    let later = &chart.overwrites[chart.overwrites.partition_point(|overwrite| overwrite.position < position)..];
-    let own = later.iter().take_while(|it| it.position == position).filter(|it| Some(it.server) == event.node);
-    first_cells(step, own.map(|overwrite| overwrite.entry.clone()).collect())
+    let own = Vec::from_iter(chart.overwrites_at(step).iter().filter(|it| Some(it.server) == event.node));
+    first_cells(step, own.iter().map(|overwrite| overwrite.entry.clone()))
 }
 
-fn first_cells(step: usize, mut entries: Vec<DrawnEntry>) -> Vec<Inset> {
-    if entries.len() > MAX_CELLS_PER_EVENT {
-        let rest = entries.split_off(MAX_CELLS_PER_EVENT);
-        entries.push(DrawnEntry::bare(rest[0].state, format!("+{}", rest.len())));
-    }
-    entries.into_iter().map(|entry| Inset::of_entry(step, entry)).collect()
+fn first_cells(step: usize, mut entries: impl ExactSizeIterator<Item = DrawnEntry>) -> Vec<Inset> {
+    let mut shown = Vec::from_iter(entries.by_ref().take(MAX_CELLS_PER_EVENT));
+    let rest = entries.len();
+    shown.extend(entries.next().map(|next| DrawnEntry::bare(next.state, format!("+{rest}"))));
+    shown.into_iter().map(|entry| Inset::of_entry(step, entry)).collect()
 }
 
 /// Returns what goes wrong at a node, or what a client learns.

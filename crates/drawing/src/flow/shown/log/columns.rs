@@ -180,12 +180,12 @@ fn rows(detail: &Detail<'_>, column: &Column) -> Vec<(usize, Vec<Option<Cell>>)>
     };
     let per_box = if column.entries.len() <= most { 1 } else { column.entries.len() };
     let row = |lane: usize| {
-        let own = || column.copies.iter().map(|copy| &facts.changes[*copy]).filter(move |copy| copy.lane == lane);
-        let cell = |entries: &[usize]| {
-            let copies: Vec<_> = entries.iter().filter_map(|it| own().find(|copy| copy.entry() == Some(*it))).collect();
-            joined(facts, &copies)
+        let own = |entry: &usize| {
+            let mut copies = detail.writes[*entry].copies.iter().map(|copy| &facts.changes[*copy]);
+            copies.find(|copy| copy.lane == lane && copy.step <= *column.steps.end())
         };
-        own().next().map(|_| (lane, column.entries.chunks(per_box).map(cell).collect()))
+        let cell = |entries: &[usize]| joined(facts, &Vec::from_iter(entries.iter().filter_map(own)));
+        column.entries.iter().find_map(own).map(|_| (lane, column.entries.chunks(per_box).map(cell).collect()))
     };
     (0..facts.chart.lanes.len()).filter_map(row).collect()
 }

@@ -1,6 +1,6 @@
 //! Decides how much of each round is shown: it is one mark, or it tells what went wrong, or it is open.
 
-use super::facts::{ChangeKind, Facts, Purpose};
+use super::facts::{ChangeKind, ChartEntry, Facts, Purpose};
 use super::handles::Handle;
 use super::rounds::{Round, Rounds};
 use crate::flow::shown::arrows::{Arrow, Fate};
@@ -214,16 +214,14 @@ impl<'a> Detail<'a> {
 
     /// A write that overlaps an unfolded one cannot be one upright mark. It keeps its entries, each at its event.
     fn with_writes(mut self) -> Self {
-        let mut copies = vec![Vec::new(); self.facts.entries.len()];
-        for (index, change) in self.facts.changes.iter().enumerate() {
-            let Some(entry) = change.entry() else { continue };
-            if !self.rounds.is_of_kind(change.cause, RoundKind::Sync) || change.lane == self.facts.entries[entry].leader
-            {
-                copies[entry].push(index);
-            }
-        }
-        let writes: Vec<Write> =
-            copies.into_iter().enumerate().map(|(entry, copies)| self.write(entry, copies)).collect();
+        let write = |(index, entry): (usize, &ChartEntry)| {
+            let is_own = |copy: &usize| {
+                let change = &self.facts.changes[*copy];
+                !self.rounds.is_of_kind(change.cause, RoundKind::Sync) || change.lane == entry.leader
+            };
+            self.write(index, entry.copies.iter().copied().filter(is_own).collect())
+        };
+        let writes: Vec<Write> = self.facts.entries.iter().enumerate().map(write).collect();
         let unfolded: Vec<_> =
             writes.iter().filter(|write| !write.is_folded).map(|write| write.steps.clone()).collect();
         self.writes = writes;

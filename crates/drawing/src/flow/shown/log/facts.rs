@@ -7,8 +7,9 @@ use crate::flow::shown::arrows::Arrow;
 use crate::flow::shown::chart::Chart;
 use crate::flow::shown::label::{Label, Piece};
 use crate::flow::shown::marks::Look;
-use crate::flow::shown::ribbons::{Span, StoredEntry, stored_entries};
+use crate::flow::shown::ribbons::Span;
 use crate::flow::shown::round::RoundId;
+use crate::flow::shown::stored::{StoredEntry, stored_entries};
 use crate::logs::{NodeLogs, Overwrite};
 use paxos_engine::node::{NodeId, Value};
 use paxos_protocols::log::StoreRequest;
@@ -42,6 +43,8 @@ pub(crate) struct ChartEntry {
     pub start: usize,
     /// The index of the commit that first has it.
     pub commit: Option<usize>,
+    /// The indexes of the changes that store it.
+    pub copies: Vec<usize>,
 }
 
 impl ChartEntry {
@@ -212,6 +215,11 @@ impl<'a> Facts<'a> {
         self.entries.iter().rposition(|entry| entry.id == id)
     }
 
+    /// Iterates over the changes that store an entry, in the order of time.
+    pub fn copies_of(&self, entry: usize) -> impl DoubleEndedIterator<Item = &Change<'a>> {
+        self.entries[entry].copies.iter().map(|copy| &self.changes[*copy])
+    }
+
     pub fn commit_of(&self, entry: usize) -> Option<&Commit> {
         self.entries[entry].commit.map(|index| &self.commits[index])
     }
@@ -233,7 +241,7 @@ impl<'a> Facts<'a> {
         let chart = self.chart;
         let cause = self.cause(step);
         let change = |kind| Change { step, lane, kind, cause };
-        let lost = chart.overwrites.iter().filter(|it| it.position == chart.events.start + step);
+        let lost = chart.overwrites_at(step).iter();
         self.changes.extend(lost.map(|overwrite| change(ChangeKind::Loses(overwrite))));
         self.changes.extend(self.installed(event).map(|count| change(ChangeKind::Installs(count))));
         for stored in stored_entries(chart, event) {
@@ -242,6 +250,7 @@ impl<'a> Facts<'a> {
             // A server may vote again for what it has.
             let last = self.changes.iter().rev().find(|it| it.lane == lane && it.entry().is_some());
             if last.is_none_or(|last| last.entry() != Some(entry) || self.has_lost_since(lane, last.step)) {
+                self.entries[entry].copies.push(self.changes.len());
                 self.changes.push(Change { cause, ..change(ChangeKind::Stores(entry)) });
             }
         }
@@ -285,9 +294,11 @@ impl<'a> Facts<'a> {
         let is_late = !is_own || matches!(self.event(step).map(|event| &event.what), Some(EventKind::Fired(_)));
         let first = arrows.iter().filter(|_| is_late).find(|arrow| self.carries(arrow, stored.id));
         let (start, leader) = first.map_or((step, lane), |arrow| (arrow.sent, arrow.from));
-        let StoredEntry { id, drawn, value } = stored;
+        let drawn = stored.drawn(self.chart);
+        let StoredEntry { id, value, .. } = stored;
         let purpose = if drawn.command.is_empty() { Purpose::NoOp } else { Purpose::Command };
-        let mut entry = ChartEntry { id, drawn, value, purpose, deed: None, leader, start, commit: None };
+        let mut entry =
+            ChartEntry { id, drawn, value, purpose, deed: None, leader, start, commit: None, copies: Vec::new() };
         with_running!(self.chart.protocol, P => P::describe_entry(self, &mut entry));
         self.entries.push(entry);
         self.entries.len() - 1

@@ -81,7 +81,7 @@ pub(super) fn lost_commit(facts: &Facts<'_>, step: usize) -> Option<Label> {
     let has_whole_log = cluster.nodes[win.node.index()].server.as_ref()?.first == 0;
     let has = |value: &Value| {
         let mut copies = facts.entries.iter().filter(|entry| entry.value == *value);
-        copies.any(|entry| cluster.has(chart.protocol, win.node, &entry.drawn.id, value))
+        copies.any(|entry| cluster.holders(chart.protocol, &entry.drawn.id, value).contains(&win.node))
     };
     let committed = chart.writes.all.iter().filter(|write| is_typed(facts, write)).filter_map(WriteHistory::committed);
     let mut earlier = committed.filter(|entry| entry.end.and_then(|(event, _)| chart.step_of(event)) < Some(win.step));
@@ -95,7 +95,7 @@ pub(super) fn unheard_copies(facts: &Facts<'_>, entry: usize, lanes: &[usize], s
     let (chart, own) = (facts.chart, &facts.entries[entry]);
     let leader = facts.wins.iter().rfind(|win| win.step <= step).map_or(own.leader, |win| chart.lane_of(win.node));
     let is_unheard = |lane: &usize| {
-        let copy = facts.changes.iter().rfind(|it| it.lane == *lane && it.entry() == Some(entry) && it.step <= step);
+        let copy = facts.copies_of(entry).rfind(|it| it.lane == *lane && it.step <= step);
         let mut replies = chart.arrows.iter().filter(|it| it.is_reply && Some(it.sent) == copy.map(|copy| copy.step));
         replies.any(|reply| reply.to == leader && matches!(reply.fate, Fate::Lost { .. }))
     };

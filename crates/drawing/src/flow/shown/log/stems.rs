@@ -145,14 +145,11 @@ fn subject(facts: &Facts<'_>, value: &Value, entry: Option<usize>) -> Piece {
 fn copies_at(facts: &Facts<'_>, entry: usize, step: usize) -> (Vec<usize>, usize) {
     let chart = facts.chart;
     let cluster = facts.cluster_after(step);
-    let stored = facts.changes.iter().filter(|change| change.entry() == Some(entry) && change.step <= step);
+    let stored = facts.copies_of(entry).filter(|change| change.step <= step);
     let mut lanes: Vec<usize> = stored.map(|change| change.lane).collect();
-    let drawn = &facts.entries[entry].drawn;
+    let holders = cluster.holders(chart.protocol, &facts.entries[entry].drawn.id, &facts.entries[entry].value);
     let server = |lane: usize| cluster.nodes[chart.lanes[lane].index()].server.as_ref();
-    lanes.retain(|lane| {
-        server(*lane).is_some_and(|it| it.votes)
-            && cluster.has(chart.protocol, chart.lanes[*lane], &drawn.id, &facts.entries[entry].value)
-    });
+    lanes.retain(|lane| server(*lane).is_some_and(|it| it.votes) && holders.contains(&chart.lanes[*lane]));
     lanes.sort_unstable();
     lanes.dedup();
     let changed = server(facts.entries[entry].leader).and_then(|leader| leader.voters.last());
@@ -165,8 +162,7 @@ fn copies_at(facts: &Facts<'_>, entry: usize, step: usize) -> (Vec<usize>, usize
 /// The chart has not seen the first copies of such an entry, so it cannot count them.
 fn is_older_than_chart(facts: &Facts<'_>, entry: usize) -> bool {
     let (chart, own) = (facts.chart, &facts.entries[entry]);
-    let cluster = facts.cluster_after(0);
-    chart.lanes.iter().any(|node| !node.is_client() && cluster.has(chart.protocol, *node, &own.drawn.id, &own.value))
+    facts.cluster_after(0).holders(chart.protocol, &own.drawn.id, &own.value).iter().any(|it| chart.lanes.contains(it))
 }
 
 /// Returns the mark of a command that its own leader has not got onto a quorum.
@@ -197,7 +193,7 @@ fn old_quorum(detail: &Detail<'_>, entry: usize) -> Option<OutcomeMark> {
     let may_wait = with_running!(facts.chart.protocol, P => P::commits_only_own_term());
     (may_wait && own.purpose != Purpose::NoOp && detail.writes[entry].is_eventful).then_some(())?;
     let is_late = |cause: usize| facts.arrow(cause).name.label.ballot.round > own.id.term;
-    let late = facts.changes.iter().filter(|change| change.entry() == Some(entry) && change.cause.is_some_and(is_late));
+    let late = facts.copies_of(entry).filter(|change| change.cause.is_some_and(is_late));
     let mut counts = late
         .filter(|it| !facts.is_committed_before(entry, it.step + 1))
         .map(|it| (it.step, copies_at(facts, entry, it.step)));
