@@ -38,7 +38,7 @@ pub fn start(link: String, lang: Lang, then: impl FnOnce(Replayed) + 'static) {
         }
         if let Some((Ok(replay), ..)) = &mut job
             && !is_stopped
-            && !replay.advance(&mut Slice::default())
+            && !replay.advance_for_outline(&mut Slice::default())
         {
             progress.iter().for_each(|progress| progress.update(replay.event_count()));
             return false;

@@ -4,10 +4,13 @@ use super::branches::BranchTree;
 use super::branches::branch::Branch;
 use super::comparison::ComparisonRun;
 use super::record::frontier_digest;
+use super::views::look_ahead::{LookAhead, work};
+use super::views::outline::is_outlined;
 use super::{Session, Slice};
 use crate::scenario::link::{LinkError, RunLink, ShortAddress, decode};
 use crate::scenario::{MAX_TICK, Scenario};
 use paxos_engine::sim::{CommandError, Moment};
+use std::rc::Rc;
 use std::task::{Poll, ready};
 
 /// A run restored from a link.
@@ -32,6 +35,8 @@ pub struct LinkReplay {
     played_branches: usize,
     /// Known once the cursor is at the link's moment.
     faithful: Option<bool>,
+    /// A copy of the shown branch, which plays on as far as its outline will reach.
+    ahead: Option<Branch>,
 }
 
 impl LinkReplay {
@@ -63,6 +68,7 @@ impl LinkReplay {
             opened_sections: 0,
             played_branches: 0,
             faithful: None,
+            ahead: None,
         }
     }
 
@@ -77,12 +83,26 @@ impl LinkReplay {
         self.replay(slice).is_ready()
     }
 
+    /// Like [`Self::advance`], but also plays all that the session's first outline needs.
+    pub fn advance_for_outline(&mut self, slice: &mut Slice) -> bool {
+        let Poll::Ready(outcome) = self.replay(slice) else { return false };
+        let branch = self.session.branch();
+        if outcome.is_err() || !is_outlined(branch) {
+            return true;
+        }
+        let ahead = self.ahead.get_or_insert_with(|| branch.scratch_copy());
+        LookAhead::new(&self.session, branch.frontier().tick).advance(ahead, work(branch), slice)
+    }
+
     /// Replays the rest at once.
     ///
     /// # Errors
     /// Fails if the run has too many messages in flight.
     pub fn finish(mut self) -> Result<OpenedLink, LinkError> {
         let Poll::Ready(faithful) = self.replay(&mut Slice::endless()) else { unreachable!("the slice is endless") };
+        if let Some(ahead) = self.ahead {
+            self.session.tree.remember(&Rc::new(ahead));
+        }
         Ok(OpenedLink { faithful: faithful?, session: self.session })
     }
 
@@ -157,5 +177,28 @@ impl Session {
     /// Like [`Session::open`] without short addresses, so that the checker's download needs no gallery.
     pub fn open_exact(link: &str) -> Result<OpenedLink, LinkError> {
         LinkReplay::of_link(decode(link)?).finish()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::LinkOptions;
+    use crate::scenario::parse;
+
+    #[test]
+    fn a_replay_gives_the_first_outline_a_head_start() {
+        let mut run =
+            Session::new(parse("paxos 1\nprotocol raft\nload 50 pause 5\nat 300 crash n1").expect("a scenario"));
+        run.seek(Moment::after_tick(400));
+        let link = run.link(LinkOptions { here: true, ..LinkOptions::default() }).expect("a link");
+        let mut replay = LinkReplay::new(&link).expect("a link");
+        while !replay.advance_for_outline(&mut Slice::default()) {}
+        let [mut prepared, mut plain] = [replay.finish(), Session::open(&link)].map(|it| it.expect("a run").session);
+        prepared.forget_order();
+        plain.forget_order();
+        let head_start = prepared.tree.remembered(&prepared.branch().lines).expect("a copy").event_count();
+        assert!(head_start > plain.branch().event_count() && head_start >= plain.outline().event_count());
+        assert_eq!(prepared.outline(), plain.outline());
     }
 }

@@ -6,6 +6,7 @@ use super::forks::BranchPatch;
 use super::revisions::Revision;
 use crate::scenario::{ScriptLine, Statement};
 use paxos_engine::sim::{Command, MANUAL_PACE_TICKS, Moment, RunLength};
+use std::rc::Rc;
 
 /// An entry of the redo stack.
 #[derive(Clone, Debug)]
@@ -81,7 +82,8 @@ impl BranchTree {
     }
 
     pub fn settle_lines(&mut self) {
-        for line in self.branches.iter_mut().flat_map(|branch| &mut branch.lines) {
+        let copies = self.replaced.iter_mut().map(Rc::make_mut);
+        for line in self.branches.iter_mut().chain(copies).flat_map(|branch| &mut branch.lines) {
             line.is_settled = true;
         }
     }

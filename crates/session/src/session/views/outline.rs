@@ -68,8 +68,8 @@ impl Outline {
         sight: LookAhead,
     ) -> Self {
         let now = sight.now;
-        let is_short = branch.event_count() <= MAX_OUTLINED_EVENTS && work(branch) <= MAX_OUTLINED_WORK;
-        let ahead = is_short.then(|| sight.finish(head_start.unwrap_or_else(|| branch.scratch_copy()), work(branch)));
+        let ahead = is_outlined(branch)
+            .then(|| sight.finish(head_start.unwrap_or_else(|| branch.scratch_copy()), work(branch)));
         let (played, end) = ahead.as_ref().map_or((branch, now), |(copy, end)| (copy, *end));
         let (mut marks, moments) = (marks(played), played.timeline.moments());
         let is_told = is_narrated(played) || marks.iter().any(|mark| mark.kind == MarkKind::Question);
@@ -114,6 +114,11 @@ impl Outline {
         cut.steps.iter_mut().for_each(|steps| steps.retain(|step| *step <= end));
         cut
     }
+}
+
+/// Whether a copy of the branch plays ahead for its outline.
+pub(in crate::session) fn is_outlined(branch: &Branch) -> bool {
+    branch.event_count() <= MAX_OUTLINED_EVENTS && work(branch) <= MAX_OUTLINED_WORK
 }
 
 #[derive(Clone, PartialEq, Debug)]
