@@ -4,6 +4,7 @@ pub mod deferred_render;
 pub(crate) mod figure;
 pub mod glossary;
 pub mod icons;
+pub(crate) mod long_list;
 pub mod markup;
 pub mod measure;
 pub mod menu;

@@ -3,6 +3,7 @@
 use super::board::{message_edits, message_offer, node_offers};
 use super::hand::drop_or_restore;
 use crate::page::browser::platform;
+use crate::page::widgets::long_list::long_list;
 use crate::page::widgets::parts::use_part;
 use paxos_drawing::flow::{Chart, Narrator, Passage};
 use paxos_i18n::Lang;
@@ -95,7 +96,7 @@ impl RunText<'_> {
                 </li>
             }
         };
-        html! { <ol tabindex="0" aria-labelledby={SUMMARY}>{for passages.iter().enumerate().map(step)}</ol> }
+        html! { <ol tabindex="0" aria-labelledby={SUMMARY}>{long_list(passages.iter().enumerate().map(step))}</ol> }
     }
 
     fn offers(&self, passage: &Passage) -> Vec<Offer> {

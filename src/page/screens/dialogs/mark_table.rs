@@ -2,6 +2,7 @@
 
 use crate::page::browser::platform;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::long_list::long_list;
 use paxos_course::mark::overview::{SameLink, Tally, same_links, same_seeds};
 use paxos_course::mark::{ClassMarker, Mark};
 use paxos_i18n::fill::fill;
@@ -43,7 +44,7 @@ pub fn marks_and_tallies(words: &'static MarkDialogWords, marker: &ClassMarker, 
             </p>
             <table aria-label={words.marks}>
                 <thead><tr>{for titles.map(|title| html! { <th scope="col">{title}</th> })}</tr></thead>
-                <tbody>{for marks.iter().zip(&same).map(row)}</tbody>
+                <tbody>{long_list(marks.iter().zip(&same).map(row))}</tbody>
             </table>
         </>
     }
