@@ -36,6 +36,8 @@ const PAIRS_OF_VISITS: usize = 5;
 
 /// The link of `protocol raft`, `nodes 5`, `clients 1` and `load 3 pause 20`.
 const RAFT: &str = "#p1.ACcwDAA3iAFhZINZBrekCFijwe3IyQe2UYAJKRGcRQ2gc0JcAOjsrD0";
+/// The link of the walk-through in README.md.
+const WALK_THROUGH: &str = "#p1.AIEBqsR-kqmbjOPD3OgD8RW0sVFakgM-vgq6sAhsIYaLEFNaEQqRClFILnPMy1NwAtY4kLkkLviqZJA41AEgpq4dWCe8tEEWhBgOLWWB4nAznJDGZUFsoHqg5XBDTBAxEol9yQ9IE8osdBJk8CItP7m0GOxsqLFgX8GSIb4dCQAphaq1";
 /// [`FIVE`](crate::measure::FIVE), exported with `paxos-playground export FILE --as mermaid --to 200`.
 const DIAGRAM: &str = include_str!("five.mermaid");
 
@@ -48,12 +50,13 @@ const POSTER: &str = concat!(include_str!("weight.js"), "return untilPoster()");
 const STORED: &str = concat!(include_str!("weight.js"), "return allStored()");
 
 /// The ways into the site: name, file, fragment, measuring script, and the limit in units of 1,000 bytes.
-const WAYS: [(&str, &str, &str, &str, u64); 9] = [
+const WAYS: [(&str, &str, &str, &str, u64); 10] = [
     ("the article's first picture", "articles/zookeeper.html", "", POSTER, 40),
     ("a gallery link's first picture", "index.html", "#raft-election", POSTER, 40),
     ("the front page answers its first tap", "index.html", "", ANSWERED, 40),
     ("a frame with five Raft servers plays", "embed.html", RAFT, PLAYABLE, 720),
     ("the same run is drawn as a link", "index.html", RAFT, DRAWN, 960),
+    ("a walk-through is drawn as a link", "index.html", WALK_THROUGH, DRAWN, 990),
     ("lesson 1.1 plays", "index.html", "#course/two-answers", PLAYABLE, 970),
     ("the article's first figure plays", "articles/zookeeper.html", "", PLAYABLE, 900),
     ("level 1 plays", "index.html", "#course/level-01-majority", PLAYABLE, 1_620),
