@@ -37,6 +37,15 @@ fn broken_references_in_markdown_fail_and_ordinary_anchors_pass() {
 }
 
 #[test]
+fn a_title_is_no_id() {
+    let openers =
+        ["title=\"Round #1\"", "title=\"Round #1\"", "[Try #1 again]", "[Try #1 again]", "title='a #b' #last"];
+    let blocks: String = openers.iter().map(|words| format!("```paxos {words}\n{STORY}```\n")).collect();
+    let found = problems("titles.md", &format!("[a](#last:9)\n\n{blocks}"));
+    assert!(matches!(&found[..], [only] if only.contains("no caption “9”")), "{found:?}");
+}
+
+#[test]
 fn elements_are_checked_with_the_scenarios_that_they_name() {
     let text = "<paxos-playground id=a src=story.paxos moment=caption:3></paxos-playground>\n\
         <paxos-playground id=b link=duel></paxos-playground><a href='#a:takeover'></a><a href='#b:1'></a>\n\

@@ -120,7 +120,20 @@ fn block_figure(id: Option<String>, block: Excerpt) -> Figure {
 
 /// Reads the id after a fence, as in `{.paxos #failover}` or `paxos id="failover"`.
 fn fence_id(opener: &str) -> Option<String> {
-    let mut options = options_in(&super::dialects::fence(opener)?.1.replace(['{', '}'], " "));
+    let mut closer = None;
+    // A title such as "Round #2" must stay one word.
+    let words = super::dialects::fence(opener)?.1.chars().map(|sign| {
+        match (closer, sign) {
+            (None, '{' | '}') => return ' ',
+            (Some(_), ' ' | '\t' | ',') => return '_',
+            (None, '"' | '\'') => closer = Some(sign),
+            (None, '[') => closer = Some(']'),
+            (Some(end), _) if sign == end => closer = None,
+            _ => {}
+        }
+        sign
+    });
+    let mut options = options_in(&String::from_iter(words));
     options.remove("id").or_else(|| options.keys().find_map(|word| word.strip_prefix('#')).map(str::to_owned))
 }
 
