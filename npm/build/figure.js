@@ -1,5 +1,6 @@
 // @ts-check
 // Plays the figures of a page, and checks their options and the links to them.
+import { unescape } from "node:querystring";
 import { HEIGHTS, OPTIONS, lengthOf, optionsIn } from "../../www/embed/options.js";
 import { describeFigure } from "../core.js";
 import { started } from "../start.js";
@@ -26,7 +27,9 @@ export const languageOf = (file, options) => options.lang ?? (/[\\/.]zh([-_][a-z
 
 /** Reads the id after a fence's language, as in `{#failover}` or `id="failover"`. @param {string} words @returns {Record<string, string>} */
 export function fenceAttributes(words) {
-  const id = /(?:\bid=["']?|[{\s]#)([\w-]+)/.exec(words)?.[1];
+  // The last three alternatives pass over a title.
+  const found = words.matchAll(/(?:(?<![\w-])id=["']?|[{\s]#)([\p{L}\p{N}_-]+)|"[^"]*"|'[^']*'|\[[^\]]*\]/gu);
+  const id = found.find(([, name]) => Boolean(name))?.[1];
   return id ? { id } : {};
 }
 
@@ -43,9 +46,9 @@ export function play({ file, source, language, blocks, links, isExcerpt, strict 
   const figures = blocks.flatMap((block) => playBlock(block, language, found) ?? []);
   const lineOf = lineFinder(file, source);
   const named = byId(figures, found, lineOf);
-  const anchors = new Set([...source.matchAll(/(?:\b(?:id|name)\s*=\s*["']?|\{:? ?#)([\w:-]+)/g)].map(([, name]) => name));
-  for (const { href, line } of links) {
-    const [, id, caption] = /^#(.+):([^:]+)$/.exec(href.replace(/%3a/gi, ":")) ?? [];
+  const anchors = new Set([...source.matchAll(/(?:\b(?:id|name)\s*=\s*["']?|\{:? ?#)([\p{L}\p{N}_:-]+)/gu)].map(([, name]) => name));
+  for (const { href, line } of links.map((link) => ({ ...link, href: unescape(link.href) }))) {
+    const [, id, caption] = /^#(.+):([^:]+)$/.exec(href) ?? [];
     if (!id || anchors.has(`${id}:${caption}`)) continue;
     const reasons = named.get(id)?.map((figure) => missingCaption(figure, caption));
     if (reasons?.every(Boolean)) found.errors.push([line, `the link “${href}” is broken: ${reasons[0]}`]);

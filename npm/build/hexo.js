@@ -3,10 +3,12 @@
 //
 // Hexo highlights code blocks before any Markdown renderer sees them. So this plugin first replaces whatever may be a
 // figure with a marker. Only the markers that the renderer turns into elements are figures.
+import { unescape } from "node:querystring";
 import { text as textOfStream } from "node:stream/consumers";
 import { parseFragment } from "parse5";
 import { isFigure } from "../../www/embed/content.js";
 import { optionsIn } from "../../www/embed/options.js";
+import { openElement, unwrapped } from "./around.js";
 import { FEED_NAME, withStills } from "./feed.js";
 import { fenceAttributes, languageOf, play } from "./figure.js";
 import { FOLDER, hostedFiles, withScript } from "./hosted.js";
@@ -15,7 +17,7 @@ import { emptyElement, withPosters } from "./late.js";
 import { escaped } from "./markup.js";
 import { Pictures } from "./pictures.js";
 
-/** @typedef {{ content: string, full_source?: string, lang?: string, layout?: string | false }} Post */
+/** @typedef {{ content: string, full_source?: string, lang?: string, language?: string, layout?: string | false }} Post */
 /** @typedef {import("./figure.js").Block & { markdown: string }} Candidate */
 
 /** The groups are the indentation with the markers of quotes and lists, the fence, and the words after it. */
@@ -39,7 +41,7 @@ export default function hexoPaxos(hexo, options = {}) {
     waiting.set(post, { source, candidates });
   };
   const putBack = (/** @type {Post} */ post) => {
-    const lang = String(post.lang ?? hexo.config.language).startsWith("zh") ? "zh" : undefined;
+    const lang = String(post.lang ?? post.language ?? hexo.config.language).startsWith("zh") ? "zh" : undefined;
     const taken = waiting.get(post);
     if (taken) post.content = withFigures(post, taken, { lang, ...options });
   };
@@ -73,18 +75,24 @@ function withMarkers(source) {
   /** @type {Candidate[]} */
   const candidates = [];
   const lineAt = lineCounter(source);
-  let [content, copied] = ["", 0];
+  let [content, copied, previousEnd] = ["", 0, 0];
   for (const { start, end, lead, words, lines } of fencesIn(source)) {
+    const isInElement = openElement(source.slice(previousEnd, start));
+    previousEnd = end;
     // The continuation lines of a list item have spaces in place of its marker.
     const margin = lead.replace(/[^>\s]/g, " ");
     const text = lines.replace(new RegExp(`^${margin.replace(/\s/g, "[ \\t]?")}`, "gm"), "");
     if (!isFigure(text, /^paxos(?![\w-])/.test(words.trim()))) continue;
+    const around = isInElement && unwrapped(source.slice(copied, start), source.slice(end));
+    // An element with more in it reads its block by itself.
+    if (isInElement && !around) continue;
     // Hexo takes a fence at any indentation. Outside a list, that would turn the marker into code.
     const isInList = /^([-*+]|\d+[.)])\s/.test(source.slice(0, start).match(/^\S.*/gm)?.at(-1) ?? "");
     const marker = `<div data-paxos-figure="${candidates.length}"></div>\n`;
-    content += source.slice(copied, start) + (lead.trim() || isInList ? lead + marker + margin : marker);
-    copied = end;
-    candidates.push({ text, line: lineAt(start) + 1, attributes: fenceAttributes(words), markdown: source.slice(start, end) });
+    content += (around?.before.replace(/[ \t]+$/, "") ?? source.slice(copied, start)) + (lead.trim() || isInList ? lead + marker + margin : marker);
+    copied = around ? source.length - around.after.length : end;
+    const attributes = { ...fenceAttributes(words), ...around?.attributes };
+    candidates.push({ text, line: lineAt(start) + 1, attributes, markdown: source.slice(start, end) });
   }
   return { content: content + source.slice(copied), candidates };
 }
@@ -98,8 +106,8 @@ function withFigures({ content, full_source: file = "Markdown", layout }, { sour
   const shown = elements.flatMap((attributes) => candidates[Number(attributes["data-paxos-figure"])] ?? []);
   // The default theme does not say which language its pages have.
   const blocks = shown.map((it) => (options.lang && !optionsIn(it.text).has("lang") ? { ...it, attributes: { lang: options.lang, ...it.attributes } } : it));
-  const lines = source.split("\n");
-  const lineOf = (/** @type {string} */ href) => lines.findIndex((line) => line.includes(href.replace(/%3a/gi, ":"))) + 1;
+  const lines = source.split("\n").map((line) => unescape(line));
+  const lineOf = (/** @type {string} */ href) => lines.findIndex((line) => line.includes(unescape(href))) + 1;
   const links = elements.filter(({ href }) => href?.startsWith("#")).map(({ href }) => ({ href, line: lineOf(href) || 1 }));
   const language = languageOf(file, options);
   const figures = play({ file, source, language, blocks, links, strict: options.strict });

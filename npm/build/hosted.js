@@ -8,6 +8,8 @@ import { FILES } from "../figure/files.js";
 export const [FOLDER, SCRIPT] = ["paxos-playground", "www/blocks.js"];
 /** Matches what `withScript` adds. */
 export const SCRIPT_TAG = /<script[^>]+paxos-playground\/www\/(blocks|wake)\.js"[^>]*><\/script>/g;
+/** The first group is a place for the script. The other alternatives pass over comments, raw text and attributes. */
+const PLACES = /(<\/head\s*>|<body[\s>]|<paxos-playground)|<!--[^]*?-->|<(script|style|title|noscript|template)[\s>][^]*?<\/\2\s*>|<[a-z](?:"[^"]*"|'[^']*'|[^"'>])*>/gi;
 
 /** @returns {Promise<[path: string, content: Buffer][]>} */
 export async function hostedFiles() {
@@ -36,6 +38,6 @@ export async function writeHostedFiles(folder) {
 export function withScript(html, root) {
   const hasFigure = html.includes("<paxos-playground");
   const script = `<script defer src="${root}${FOLDER}/${hasFigure ? SCRIPT : "www/wake.js"}"></script>`;
-  const at = html.includes(script) ? -1 : html.search(/<\/head>|<body[\s>]|<paxos-playground/i);
-  return at < 0 ? html : html.slice(0, at) + script + html.slice(at);
+  const at = html.includes(script) ? undefined : html.matchAll(PLACES).find(([, place]) => Boolean(place))?.index;
+  return at === undefined ? html : html.slice(0, at) + script + html.slice(at);
 }

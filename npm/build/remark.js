@@ -2,7 +2,7 @@
 // The entry point `paxos-playground/remark`. remark.d.ts documents it.
 import { languageOf, play } from "./figure.js";
 import { markupOf, toHtml } from "./markup.js";
-import { attributesOf, codesIn, descendants } from "./mdast.js";
+import { attributesOf, descendants, fencesIn, isScenario } from "./mdast.js";
 import { dataAddress } from "./pictures.js";
 import { hideFragments, restoreFragments } from "./rspress.js";
 
@@ -41,19 +41,21 @@ export default function remarkPaxos(options = {}) {
     const [file, source] = [given.path ?? given.filename ?? "Markdown", String(given.value ?? given.contents)];
     const isSvelte = "filename" in given;
     restoreFragments(tree);
-    const codes = codesIn(tree);
-    if (codes.length === 0) return;
+    const fences = fencesIn(tree);
+    if (canImport && !isSvelte && descendants(tree).some(isScenario)) tree.children?.push(...scriptNodes());
+    if (fences.length === 0) return;
     const lineOf = (/** @type {Node} */ node, below = 0) => (node.position?.start.line ?? 1) + below;
-    const blocks = codes.map((node) => ({ text: node.value ?? "", line: lineOf(node, 1), attributes: attributesOf(node) }));
+    const blocks = fences.map((fence) => ({ text: fence.code.value ?? "", line: lineOf(fence.code, 1), attributes: attributesOf(fence) }));
     const links = descendants(tree).flatMap((node) => (node.url?.startsWith("#") ? [{ href: node.url, line: lineOf(node) }] : []));
     play({ file, source, language: languageOf(file, options), blocks, links, strict: options.strict }).forEach((figure, index) => {
       // React would write each apostrophe as `&#x27;`.
       const addressOf = isSvelte ? dataAddress : /** @type {typeof dataAddress} */ ((...picture) => dataAddress(...picture).replaceAll("'", "%27"));
       const markup = markupOf(figure, { isFirst: index === 0, addressOf });
       if (markup.type !== "element") return;
-      delete codes[index].value;
-      Object.assign(codes[index], isSvelte ? forSvelte(markup) : forHast(markup));
+      const { code, unwrap } = fences[index];
+      unwrap?.();
+      delete code.value;
+      Object.assign(code, isSvelte ? forSvelte(markup) : forHast(markup));
     });
-    if (canImport && !isSvelte) tree.children?.push(...scriptNodes());
   };
 }

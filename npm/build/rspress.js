@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { unescape } from "node:querystring";
 import { captionNamesOf } from "../../www/embed/content.js";
 import { optionsIn } from "../../www/embed/options.js";
-import { attributesOf, codesIn, descendants } from "./mdast.js";
+import { attributesOf, descendants, fencesIn } from "./mdast.js";
 import { readScenario } from "./text.js";
 
 /** @typedef {import("./mdast.js").Node} Node */
@@ -36,9 +36,9 @@ export function restoreFragments(tree) {
 
 /** Returns the ids of a page's figures, and the anchors of their captions. @param {Node} tree */
 function anchorsIn(tree) {
-  return codesIn(tree).flatMap((code) => {
-    const scenario = code.value ?? "";
-    const id = attributesOf(code).id ?? optionsIn(scenario).get("id");
+  return fencesIn(tree).flatMap((fence) => {
+    const scenario = fence.code.value ?? "";
+    const id = attributesOf(fence).id ?? optionsIn(scenario).get("id");
     const captions = (captionNamesOf({ scenario }) ?? []).flatMap((name, index) => [index + 1, name].filter(Boolean));
     return id ? [id, ...captions.map((caption) => `${id}:${caption}`)] : [];
   });

@@ -17,6 +17,8 @@ const { createProcessor } = await import(pathToFileURL(`${process.env.MDX}/index
 const SCENARIO = 'paxos 1\n# embed: id=choice\npropose n1 "blue"\nrun\ncaption done "Blue is chosen."\nexpect chosen "blue"\n';
 const BLOCK = `~~~paxos\n${SCENARIO}~~~\n`;
 const POST = `Text.\n\n${BLOCK}\nSo [blue](#choice:done).\n`;
+const WRAPPED = POST.replace(BLOCK, `<paxos-playground controls="min" autoplay>\n\n${BLOCK}\n</paxos-playground>\n`);
+const IN_CHINESE = `${BLOCK.replace("id=choice", "id=选择")}\n[好](#选择:done)\n\n[坏](#选择:nope)\n`;
 
 const textOf = (/** @type {string} */ html) => html.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ").trim();
 const decoded = (/** @type {string} */ xml) => xml.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
@@ -36,6 +38,62 @@ function linksAndWords() {
   render(`${BLOCK.replace("id=choice", "id=ex1")}\n[x](#ex:1)`);
   render(`${POST}[x](#choice:main) {#choice:main}`);
   for (const typo of ["#choise:done", "#chocie:1", "#Choice:done"]) assert.throws(() => render(`${POST}[x](${typo})`), /no figure has the id/);
+}
+
+/** @param {string} html @param {RegExp} [figure] */
+function assertOneFigure(html, figure = /<paxos-playground[^>]*>/g) {
+  const found = html.match(figure) ?? [];
+  assert.equal(found.length, 1, html.slice(0, 400));
+  assert.match(html, /controls(=|: )"min"/);
+}
+
+function anElementAroundABlock() {
+  const render = (/** @type {string} */ text) => markdownIt({ html: true }).use(markdownItPaxos).render(text);
+  const compile = (/** @type {string} */ text) => String(createProcessor({ remarkPlugins: [remarkPaxos] }).processSync(text));
+  assertOneFigure(render(WRAPPED));
+  assert.equal(render(WRAPPED).split("</paxos-playground>").length, 2);
+  assert.match(render(WRAPPED.replace(/<paxos[^]*ground>/, "<figure>\n$&\n</figure>")), /<figure>\s*<paxos-playground [^]*ground>\s*<\/figure>/);
+  assertOneFigure(compile(WRAPPED), /scenario: /g);
+  assert.doesNotMatch(compile(WRAPPED), /jsx\("paxos-playground"/);
+  const fuller = WRAPPED.replace("~~~paxos", "Try it.\n\n$&");
+  for (const build of [render, compile]) {
+    assert.throws(() => build(WRAPPED.replace(":done", ":nope")), /Markdown:16: .*“nope”/);
+    assert.doesNotMatch(build(fuller), /poster/);
+    assert.equal(build(`${fuller}\n${BLOCK}`).match(/slot(=|: )"poster"/g)?.length, 1);
+  }
+  assert.doesNotMatch(compile(WRAPPED.replace("autoplay", "height={400}")), /poster/);
+  assert.match(render(`<!-- <paxos-playground> -->\n\n${BLOCK}`), /slot="poster"/);
+}
+
+function idsAndLines() {
+  const render = (/** @type {string} */ text, env = {}) => markdownIt().use(markdownItPaxos).render(text, env);
+  const idsOf = (/** @type {string[]} */ words, block = BLOCK) => {
+    const html = render(words.map((it) => block.replace("~~~paxos", `~~~paxos ${it}`)).join(""));
+    return [...html.matchAll(/<paxos-playground id="([^"]*)"/g)].map(([, id]) => id);
+  };
+  assert.deepEqual(idsOf(['title="Round #2"']), ["choice"]);
+  const words = ['title="Try #1"', "title='id=1 #1'", "[Try #1]", "data-id=a", 'title="#1" {#b}', 'id="选择"'];
+  assert.deepEqual(idsOf(words, BLOCK.replace("id=choice", "")), ["b", "选择"]);
+  assert.throws(() => render(IN_CHINESE), /^Error: Markdown:12: the link “#选择:nope” is broken[^\n]*$/);
+  assert.throws(() => render(`${BLOCK}\n| a |\n| - |\n| b |\n| [c](#choice:nope) |\n`), /Markdown:13: /);
+  const broken = POST.replace(":done", ":nope");
+  for (const id of [42, "raft"]) assert.throws(() => render(broken, { id, path: id, page: { inputPath: "post.md" } }), /Error: post\.md:12: /);
+  assert.throws(() => render(broken, { path: "rewritten.md", realPath: "source.md" }), /Error: source\.md:12: /);
+}
+
+function vitePress() {
+  writeFileSync("choice.paxos", SCENARIO);
+  const markdown = markdownIt();
+  const imitate = (/** @type {any} */ { tokens }) => {
+    Object.assign(tokens[0], { type: "container_code-group_open" });
+    Object.assign(tokens[1], { meta: { src: "choice.paxos", region: "" } });
+    Object.assign(tokens[4], { type: "container_code-group_close" });
+  };
+  markdown.core.ruler.push("vitepress", imitate);
+  const plain = BLOCK.replace("id=choice", "");
+  const html = markdown.use(markdownItPaxos).render(`***\n~~~paxos [A & B]\n~~~\n~~~js\n~~~\n${plain}***\n${plain}`);
+  assert.deepEqual(html.match(/data-title="[^"]*" class="[^"]*"/g), ['data-title="A &#38; B" class="vp-block active"', 'data-title="paxos" class="vp-block"']);
+  assert.equal(html.match(/slot="poster"/g)?.length, 3);
 }
 
 function sizes() {
@@ -75,8 +133,8 @@ async function hexo() {
   const route = { list: () => [...files.keys()], get: (/** @type {string} */ path) => Readable.from([files.get(path)]), set: files.set.bind(files) };
   const register = (/** @type {string} */ name, /** @type {Function} */ filter) => (filters[name] = filter);
   hexoPaxos({ extend: { filter: { register }, generator: { register } }, config: { root: "/blog/" }, route });
-  const render = (/** @type {string} */ content) => {
-    const post = { content };
+  const render = (/** @type {string} */ content, frontMatter = {}) => {
+    const post = { content, ...frontMatter };
     filters.before_post_render(post);
     post.content = markdownIt({ html: true }).render(post.content);
     filters.after_post_render(post);
@@ -96,7 +154,16 @@ async function hexo() {
   assert.match(render(`Text.\n\n${inside("    ")}`), /<paxos-playground/);
   assert.throws(() => render(`${POST}\n<!-- [a](#choice:old) -->\n[b](#choice:none)`), /Markdown:15: .*“none”/);
 
+  assert.throws(() => render(IN_CHINESE), /Markdown:12: .*“nope”/);
+  for (const wrapped of [WRAPPED, WRAPPED.replaceAll("\n\n~", "\n~"), WRAPPED.replace("~~~paxos", "Try it.\n\n$&")]) assertOneFigure(render(wrapped));
+  assert.match(render(WRAPPED), /controls="min"[^>]*scenario=/);
+  assert.match(render(`~~~html\n<paxos-playground>\n~~~\n\nWrite \`<paxos-playground>\`.\n\n${BLOCK}`), /scenario=/);
+  assert.match(render(POST, { language: "zh-CN" }), /data-poster-lang="zh"/);
+
   assert.equal(textOf(render(POST)), "Text. So blue .");
+  for (const head of ["<!-- </head> -->", '<script>write("</head>")</script>', '<meta content="</head>">', "<title><body></title>"]) {
+    assert(filters["after_render:html"](`<head>${head}</head>`).startsWith(`<head>${head}<script defer`), head);
+  }
   assert.match(filters["after_render:html"](`<head></head>${render(POST)}`), /blog\/paxos-playground\/www\/blocks\.js[^]*slot="poster"/);
   assert.match(filters["after_render:html"]("<head></head>"), /blog\/paxos-playground\/www\/wake\.js/);
   files.set("atom.xml", feedOf(render(POST)));
@@ -142,4 +209,4 @@ function summariesThatEndInsideABlock() {
   assert.equal(textOf(decoded(readFileSync("site/atom.xml", "utf8"))), "Text. Text. Text.");
 }
 
-for (const check of [linksAndWords, sizes, rspress, mdsvex, hexo, eleventy, summariesThatEndInsideABlock]) await check();
+for (const check of [linksAndWords, anElementAroundABlock, idsAndLines, vitePress, sizes, rspress, mdsvex, hexo, eleventy, summariesThatEndInsideABlock]) await check();
