@@ -1,7 +1,7 @@
 // @ts-check
 // What the scripts that follow the recipes share. They run in the repository's root.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 
 export const read = (/** @type {string} */ path) => readFileSync(path, "utf8");
 
@@ -15,6 +15,11 @@ export const scenarioOf = (/** @type {string} */ page) => /```paxos\n([^]*?)```/
 export function write(file, text) {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);
+}
+
+/** Lets a command find the programs of a project. @param {string} project */
+export function environmentIn(project) {
+  return { ...process.env, PATH: join(project, "node_modules/.bin") + delimiter + process.env.PATH, ASTRO_TELEMETRY_DISABLED: "1", NEXT_TELEMETRY_DISABLED: "1" };
 }
 
 /** A recipe is a paragraph that starts with "**Tool**: " and names a file, followed by a code block. @param {string} document */

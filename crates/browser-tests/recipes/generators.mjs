@@ -6,12 +6,14 @@
 // PACKED is the npm package. BUILT gets a folder for each generator.
 import { execFileSync } from "node:child_process";
 import { cpSync } from "node:fs";
-import { delimiter, join } from "node:path";
-import { ARTICLE, LESSON, read, recipesIn, scenarioOf, write } from "./files.mjs";
+import { join } from "node:path";
+import { ARTICLE, LESSON, environmentIn, read, recipesIn, scenarioOf, write } from "./files.mjs";
+import { CORNER_CASES } from "./corner-cases.mjs";
 
 const [folder, built, packed, ...only] = process.argv.slice(2);
 const recipes = recipesIn("npm/README.md");
-const pinned = (/** @type {string} */ name) => `${name}@${read("crates/xtask/versions").split(`\n${name}=`)[1].split("\n")[0]}`;
+recipes.VitePress2 = recipes.VitePress;
+const pinned = (/** @type {string} */ name) => `${name.replace(/@next$/, "")}@${read("crates/xtask/versions").split(`\n${name}=`)[1].split("\n")[0]}`;
 
 /**
  * Without `output`, the command takes its output folder as the last word.
@@ -22,11 +24,11 @@ function build(tool, packages, files, command, output) {
   const [cwd, out] = [join(folder, `${tool}-plugin`), join(built, `${tool.toLowerCase()}-plugin`)];
   const all = { "package.json": '{ "private": true }', [recipes[tool].file]: recipes[tool].text, ...files };
   for (const [path, text] of Object.entries(all)) write(join(cwd, path), text);
-  const env = { ...process.env, PATH: join(cwd, "node_modules/.bin") + delimiter + process.env.PATH, ASTRO_TELEMETRY_DISABLED: "1", NEXT_TELEMETRY_DISABLED: "1" };
-  const run = (/** @type {string[]} */ [program, ...words]) => execFileSync(program, words, { cwd, env, stdio: "inherit" });
+  const run = (/** @type {string[]} */ [program, ...words]) => execFileSync(program, words, { cwd, env: environmentIn(cwd), stdio: "inherit" });
   run(["npm", "install", "--no-audit", "--no-fund", "--loglevel=error", packed, ...packages.map(pinned)]);
   run([...command.split(" "), ...(output ? [] : [out])]);
   if (output) cpSync(join(cwd, output), out, { recursive: true });
+  CORNER_CASES[tool]?.(cwd);
 }
 
 /** @param {string} page */
@@ -42,6 +44,7 @@ build("Docusaurus", docusaurus, { "docs/index.md": LESSON, "docs/article.md": AR
 const pages = { "src/content/docs/index.md": withTitle(LESSON), "src/content/docs/article.md": withTitle(ARTICLE) };
 build("Starlight", ["astro", "@astrojs/starlight", "@astrojs/markdown-remark"], { ...pages, "src/content.config.js": collection }, "astro build --outDir");
 build("VitePress", ["vitepress"], { "index.md": LESSON, "article.md": ARTICLE }, "vitepress build --outDir");
+build("VitePress2", ["vitepress@next"], { "index.md": LESSON }, "vitepress build --outDir");
 build("Slidev", ["@slidev/cli", "@slidev/theme-default"], { "slides.md": slides }, "slidev build --out");
 
 // These three sites lie under /blog/.
