@@ -30,6 +30,7 @@ export function fencesIn({ children = [] }) {
     if (!openElement(markup)) return [{ code: node }];
     const [before, after] = [children[index - 1], children[index + 1]];
     const between = () => (before.type === "html" && after?.type === "html" ? unwrapped(before.value ?? "", after.value ?? "") : undefined);
+    // One node may hold the tags of two neighbouring figures, so this reads it again.
     const unwrap = () => {
       const around = between();
       [before.value, after.value] = [around?.before, around?.after];
