@@ -44,6 +44,21 @@ fn the_summary_in_the_manual_is_what_the_example_prints() {
     }
 }
 
+#[test]
+fn the_help_names_the_keys_of_the_json() {
+    let help = run_cli(&["data", "--help"]).stdout;
+    let shop = folder("data-keys", example());
+    let report = one_object(&run_cli(&["data", &shop, "--json", "--at", "0x100000019"]).stdout);
+    let export = one_object(&run_cli(&["data", &shop, "--export", "/shop"]).stdout);
+    let server = &report["servers"]["s2"];
+    let inner = [&server["files"][0], &report["trees"][0], &report["sessions"][0], &export["nodes"][0]];
+    for object in [&report, server, &export].into_iter().chain(inner) {
+        for key in object.as_object().expect("an object").keys() {
+            assert!(help.contains(&format!("\"{key}\"")), "{key} is not in the help");
+        }
+    }
+}
+
 /// Removes the tables of folders.
 fn without_folders(json: &mut serde_json::Value) {
     match json {

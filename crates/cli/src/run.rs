@@ -38,13 +38,28 @@ JSON:
   {"digest": "…", "ticks": 80, "events": 21,
    "chosen": [{"ballot": "1.n1", "value": "blue", "voters": ["n1", "n2"]}],
    "properties": {"agreement": true, …}, "expectations": {"passed": 3, "failed": 0}}
-  In a log, each chosen entry also has a "slot". A comparison run is under "beside".
+  In a log, each chosen entry also has a "slot".
   "broken_earlier" says when a property broke that holds again at the end.
   The expectations cover all branches; the other fields describe the main branch.
-  A scenario with “ask” lines also has "questions", "exercise" and "flaws".
-  With --why, "why" has "chains": [{"outcome", "question", "moment", "steps": [{"text", …}]}].
+  With --why, "why" has "chains": [{"outcome", "question", "moment", "needed", "steps": […]}].
+  A step has "text", "moment", "node" and "messages".
+  A comparison run adds "beside": {"digest", "chosen", "properties"}. If it has another protocol,
+  that object also has "differences": [{"tick", "topic", "text"}].
   For Markdown: {"scenarios": [{"line": 33, "digest": …}, …]}
   For several files or a folder: {"files": [{"file": "duel.paxos", "digest": …}, …]}
+
+JSON that “ask” lines add:
+  "questions": [{"line", "text", "at", "answers": [{"text", "right", "reason", "with", "picked"}]}]
+  "exercise": null, or {"line", "text", "at", "moves", "goals", "untouched", "solutions", "attempt"}
+    The last three are the results without a move, of the model solutions and of the learner's
+    moves. Each result is {"solved", "moves", "goals_met"}.
+    A puzzle adds "puzzle": its "budget", the "tries" of the search, whether that is "complete",
+    the number of shortest "solutions", and the "edits" in each.
+  "flaws": [{"line", "text", "kind"}]
+    The kinds are too-few-answers, no-right-answer, several-right-answers, wrong-with-mistake,
+    right-without-mistake, no-goal, already-solved, solution-fails, solution-refused,
+    solution-too-long, solvable, no-solution, shorter-solution, hidden-answer, hidden-move and
+    too-long.
 
 Exit status:
   0  success

@@ -1,4 +1,4 @@
-//! The JSON that `paxos-playground data --json` prints. `docs/zookeeper-files.md` describes each field.
+//! The JSON that `paxos-playground data --json` prints. `data --help` describes each field.
 
 use crate::{Advice, Event, LeftOut, Remark, Rescue};
 use crate::{Change, Ending, Ensemble, Fault, LogFile, NodeId, Refusal, Server, Session, SessionId, SnapshotFile};

@@ -31,14 +31,11 @@ Logs and snapshots may lie in separate folders, as with dataLogDir. The files ar
 Moments:
   A zxid in hex or decimal, or a time: 09:15:30, '2026-03-02 17:15+08:00' or
   '2026-03-02 17:15 Asia/Shanghai'. A time without a zone is in UTC, as is all output.
-  --get, --export, --search and --near-limit take the moment of --at, or else the last one.
+  --get, --export, --search and --near-limit take the moment of --at, or else the last one.";
 
-JSON:
-  One object with main, servers, rescues, trees, history, never_committed, sessions, heaviest,
-  differences and left_out, or with the data or the lists that were asked for.
-  Its lists are whole without --limit. Each steps and way_back is the procedure of the manual's
-  guide “Rescue a ZooKeeper”, which is the same for all files.
+const JSON: &str = include_str!("json_help.txt").trim_ascii_end();
 
+const EXIT_STATUS: &str = "\
 Exit status:
   0  the files were read, whatever damage they have
      with --check: the files pass, which does not show that the ensemble is healthy
@@ -51,7 +48,7 @@ Exit status:
 
 /// Read a real ZooKeeper's logs and snapshots, and report their history and damage
 #[derive(Args)]
-#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS]))]
+#[command(before_help = help::examples(EXAMPLES), after_long_help = help::details(&[DETAILS, JSON, EXIT_STATUS]))]
 pub struct DataArgs {
     /// Folders, zip or tar archives, or single files, of one server or several
     #[arg(required = true, value_name = "FOLDER", value_hint = ValueHint::AnyPath)]

@@ -1,4 +1,4 @@
-//! A subtree at a moment, with all that is needed to create it again. `docs/zookeeper-files.md` describes its JSON.
+//! A subtree at a moment, with all that is needed to create it again. `data --help` describes its JSON.
 
 use super::{Found, When, find};
 use crate::{AclEntry, Children, Lifetime, NodeId, Server, SessionId, Time, Zxid};
