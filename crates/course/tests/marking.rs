@@ -119,6 +119,7 @@ fn lists_are_read_as_teachers_get_them() {
         ("Name,Remark,Link\ns01,\"two\nlines\",LINK\ns02,,\"here:\nLINK\"", "s01+|s02+"),
         ("\"s, 01\",LINK\ns\"02,LINK\ns04,#p1.AAAA", "s, 01+|s\"02+|s04-"),
         ("| Student | Link |\n|---|---|\n| s01 | LINK |", "s01+"),
+        ("| Student | Link |\n| - | - |\n| s01 | LINK |", "s01+"),
         ("s01,OTHER,LINK\ns02,https://example.org/?url=x%23CODE&data=1", "s01+|s02+"),
         ("s\u{1b}[2J\u{202e}1 LINK", "s [2J 1+"),
         ("s01 OTHER LINK\ns02 LINK OTHER\ns03 OTHER", "s01+|s02+|s03-"),

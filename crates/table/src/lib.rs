@@ -45,12 +45,19 @@ impl TableRow {
         self.cells.iter().map(String::as_str).filter(|cell| !cell.is_empty())
     }
 
-    /// Whether the row is empty, a ruler, or Excel's `sep=;`.
-    fn is_blank(&self) -> bool {
+    /// Whether the row is empty, a ruler, or Excel's `sep=;`. A short dash may also stand for a blank cell, so it makes
+    /// a ruler only where Markdown expects one.
+    fn is_blank(&self, is_below_heading: bool) -> bool {
         let is_ruler = |cell: &str| cell.chars().all(|sign| "-:+= ".contains(sign) || ('─'..='╿').contains(&sign));
-        self.filled()
-            .next()
-            .is_none_or(|first| first.starts_with("sep=") || first.chars().count() > 2 && self.filled().all(is_ruler))
+        self.filled().next().is_none_or(|first| {
+            first.starts_with("sep=") || (is_below_heading || first.chars().count() > 2) && self.filled().all(is_ruler)
+        })
+    }
+
+    /// A row of data without a name starts with a number, a bracket or a dash.
+    fn may_be_heading(&self) -> bool {
+        let first = self.cell(0).trim_start_matches(['*', '`', '#']);
+        self.cells.len() > 1 && first.chars().next().is_none_or(char::is_alphabetic)
     }
 }
 
@@ -81,7 +88,11 @@ impl Separator {
             row.cells.truncate(row.cells.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1));
             Ok(row)
         };
-        self.split(text).map(checked).filter(|row| !row.as_ref().is_ok_and(TableRow::is_blank))
+        let mut is_below_heading = false;
+        self.split(text).map(checked).filter(move |row| {
+            let Ok(row) = row else { return true };
+            !row.is_blank(std::mem::replace(&mut is_below_heading, self == Self::Bar && row.may_be_heading()))
+        })
     }
 
     /// Iterates over the rows, each with its source.
