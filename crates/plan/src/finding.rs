@@ -189,6 +189,8 @@ impl Finding {
             FailureKind::SiteAndServer => String::new(),
             FailureKind::Cut | FailureKind::ReturningSite => {
                 match runs.iter().filter(|run| run.elections > 0).count() {
+                    // Only elections with a winner are counted, and without a quorum none has one.
+                    0 if !self.goes_on() => String::new(),
                     0 => words.leader_stays.to_owned(),
                     some => self.in_runs(words.new_leader, some),
                 }

@@ -86,6 +86,13 @@ fn the_clients_deadline_decides_how_long_etcd_pauses() {
 }
 
 #[test]
+fn a_cut_that_stops_the_cluster_is_not_said_to_spare_it_an_election() {
+    let answer = report(&form(System::ZooKeeper, &[2, 2], &[])).answer;
+    let cut = finding(&answer, FailureKind::Cut);
+    assert_eq!((cut.goes_on(), cut.remark.as_str()), (false, ""));
+}
+
+#[test]
 fn without_pre_vote_a_returning_site_causes_an_election() {
     let remark = |has_pre_vote| {
         let mut form = form(System::Etcd, &[1, 1, 1], &[]);
