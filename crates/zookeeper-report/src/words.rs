@@ -204,7 +204,8 @@ catalogue! {
         lost_transactions: "{count:1 transaction|# transactions}: {ranges}." | "{count} 个事务：{ranges}。",
         lost_changes: "changes that only a server’s tree shows." | "只在某台服务器的树中可见的修改。",
         no_znodes: " No znode is affected." | "没有 znode 受到影响。",
-        discarded: " A later leader’s history already lacks {count:1 lost transaction|# lost transactions}." | "其中 {count} 个事务不在后来的领导者的历史中。",
+        discarded: " That includes {count:1 transaction that is|# transactions that are} already missing from a later leader’s history."
+            | "其中 {count} 个事务不在后来的领导者的历史中。",
         wrong_digests: " The digests in the logs contradict this tree, so more may be missing." | "日志中的摘要与这棵树不符，因此可能还缺少更多内容。",
         not_replayed: " There was not enough memory to replay the repaired files, so this is an estimate." | "内存不足，无法重放修复后的文件，因此这只是估计。",
         choice: "A folder repaired from {server} has {znodes:1 znode|# znodes} at {zxid}."
