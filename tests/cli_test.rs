@@ -36,6 +36,13 @@ fn refused_code_is_named_with_its_line() {
 }
 
 #[test]
+fn a_syntax_error_comes_without_a_run_to_watch() {
+    let output = run_cli_with(&["test", &file("unclosed.js", "function onRequest() {"), "--task", "value"], b"");
+    assert_eq!(output.status, Some(BAD_INPUT));
+    assert!(output.stdout.contains("the code is refused") && !output.stdout.contains("#p1."), "{}", output.stdout);
+}
+
+#[test]
 fn check_and_chaos_find_a_disagreement() {
     for verb in ["check", "chaos"] {
         let output = run_cli_with(&[verb, "-"], FIRST_WINS.as_bytes());

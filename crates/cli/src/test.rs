@@ -353,6 +353,9 @@ impl TestReport {
             None => format!("{} is broken.", found.property),
         };
         let (why, moves) = (printable(&found.why), counted(found.moves, "move"));
+        if found.line.is_some() && found.moves == 0 {
+            return format!("{}\n{why}\n", paint(BAD, &verdict));
+        }
         let why = why + &found.misstep.as_ref().map_or_default(MisstepReport::to_text);
         let text = found.scenario.lines().map(|line| printable(&line.replace('\t', "    ")) + "\n").collect::<String>();
         let link = page.paragraph(&found.scenario);
