@@ -87,7 +87,7 @@ fn the_clients_deadline_decides_how_long_etcd_pauses() {
 
 #[test]
 fn a_cut_that_stops_the_cluster_is_not_said_to_spare_it_an_election() {
-    let answer = report(&form(System::ZooKeeper, &[2, 2], &[])).answer;
+    let answer = report(&form(System::Ensemble, &[2, 2], &[])).answer;
     let cut = finding(&answer, FailureKind::Cut);
     assert_eq!((cut.goes_on(), cut.remark.as_str()), (false, ""));
 }
