@@ -67,6 +67,13 @@ fn a_run_of_raft_is_told_with_its_votes_and_logs() {
 }
 
 #[test]
+fn the_fate_of_a_write_ends_with_one_full_stop() {
+    let example = gallery().iter().find(|entry| entry.name == "raft-leader-crash").expect("an example");
+    let all = lines(example.text, |_| ()).join("\n");
+    assert!(all.contains("retry.") && !all.contains(".."), "{all}");
+}
+
+#[test]
 fn every_run_is_told_in_order_with_each_of_its_messages() {
     let texts = PUZZLES.iter().map(|puzzle| puzzle.text()).chain(gallery().iter().step_by(4).map(|entry| entry.text));
     let is_outlined = |text: &&str| Session::new(parse(text).expect("a scenario")).outline().history().is_some();

@@ -219,7 +219,7 @@ impl<'a> Narrator<'a> {
             write.end.is_some_and(|(at, _)| at == event) || write.lost().is_some_and(|(_, at, _)| at == event)
         };
         let fates = self.chart.writes.all.iter().filter(turns).filter_map(|write| write.troubled_fate(event));
-        fates.map(|fate| self.as_sentence(fate_title(self.chart.wording, &fate))).collect()
+        fates.map(|fate| fate_title(self.chart.wording, &fate)).collect()
     }
 
     /// The event tells of a crash and a restart.
