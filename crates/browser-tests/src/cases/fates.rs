@@ -29,7 +29,7 @@ async fn a_leader_crashes_after_one_copy_and_a_timeout_saves_the_write(fixture: 
     let page = flow_of(&fixture, lines).await?;
     page.press("End").await?;
     let [leader, follower, ..] = copies(&page).await?[..] else { unreachable!("there are two") };
-    stroke(&page, "pen", &[((leader.0 + follower.0) / 2.0, (leader.1 + follower.1) / 2.0)]).await?;
+    stroke(&page, "touch", &[((leader.0 + follower.0) / 2.0, (leader.1 + follower.1) / 2.0)]).await?;
     page.click("button", "Crash the sender after only this message").await?;
     page.says("x=1 is lost: overwritten in term 4. A retry commits later.").await?;
     let follower = copies(&page).await?[1];
@@ -44,7 +44,7 @@ async fn a_link_opens_with_the_headline_of_its_sender(fixture: Fixture) -> Resul
     let lines = "protocol raft\nnodes 5\nat 0 fire n1\nat 100 propose c1 \"x=1\" to n1\nrun to 600";
     let sender = flow_of(&fixture, lines).await?;
     let [leader, follower, ..] = copies(&sender).await?[..] else { unreachable!("there are two") };
-    stroke(&sender, "pen", &[((leader.0 + follower.0) / 2.0, (leader.1 + follower.1) / 2.0)]).await?;
+    stroke(&sender, "touch", &[((leader.0 + follower.0) / 2.0, (leader.1 + follower.1) / 2.0)]).await?;
     sender.click("button", "Crash the sender after only this message").await?;
     sender.says(FATE).await?;
     let reader = follow(&fixture, &shared_link(&sender, false).await?).await?;
