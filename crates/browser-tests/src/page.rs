@@ -572,7 +572,7 @@ fn strings(value: &Value) -> Result<Vec<String>> {
 /// Whether the error reports a removed element, in any engine's wording.
 fn is_stale(error: &CmdError) -> bool {
     let text = error.to_string().to_lowercase();
-    text.contains("stale element") || text.contains("no longer attached")
+    error.is_stale_element_reference() || text.contains("stale element") || text.contains("no longer attached")
 }
 
 /// Whether a retry may succeed, because the element was replaced, covered or moving.
