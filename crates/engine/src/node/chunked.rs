@@ -15,17 +15,19 @@ pub struct ChunkedMap<K, V> {
     /// For each chunk after the first, a lower bound on its keys. A lookup searches these bounds and then reads only
     /// one chunk.
     bounds: Vec<K>,
+    /// The simulation asks for the length before every event, so summing the chunks would be too slow.
+    len: usize,
 }
 
 impl<K, V> Default for ChunkedMap<K, V> {
     fn default() -> Self {
-        Self { chunks: vec![Arc::default()], bounds: Vec::new() }
+        Self { chunks: vec![Arc::default()], bounds: Vec::new(), len: 0 }
     }
 }
 
 impl<K, V> ChunkedMap<K, V> {
     pub fn len(&self) -> usize {
-        self.chunks.iter().map(|chunk| chunk.len()).sum()
+        self.len
     }
 
     pub(crate) fn first_key(&self) -> Option<&K> {
@@ -82,7 +84,10 @@ impl<K: Ord + Clone, V: Clone> ChunkedMap<K, V> {
         let entries = Arc::make_mut(&mut self.chunks[chunk]);
         match index {
             Ok(index) => entries[index].1 = value,
-            Err(index) => entries.insert(index, (key, value)),
+            Err(index) => {
+                entries.insert(index, (key, value));
+                self.len += 1;
+            }
         }
         if entries.len() >= MAX_CHUNK_LEN {
             let upper = entries.split_off(MAX_CHUNK_LEN / 2);
@@ -95,6 +100,7 @@ impl<K: Ord + Clone, V: Clone> ChunkedMap<K, V> {
         let (chunk, index) = self.locate(key);
         let index = index.ok()?;
         let (_, value) = Arc::make_mut(&mut self.chunks[chunk]).remove(index);
+        self.len -= 1;
         if self.chunks[chunk].is_empty() && self.chunks.len() > 1 {
             self.chunks.remove(chunk);
             self.bounds.remove(chunk.saturating_sub(1));
@@ -162,7 +168,7 @@ mod tests {
             assert_eq!(map.first_key(), Some(key));
             assert_eq!(map.remove(key), Some(*value));
         }
-        assert_eq!(map.first_key(), None);
+        assert_eq!((map.len(), map.first_key()), (0, None));
         assert_eq!(copy, model.into_iter().collect());
     }
 
